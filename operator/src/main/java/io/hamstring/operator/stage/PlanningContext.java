@@ -1,6 +1,6 @@
 package io.hamstring.operator.stage;
 
-import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 record PlanningContext(
     StageRequest request,
     LiveStage live,
-    StageMemory memory,
+    RolloutHistory history,
     int replicas,
     boolean hasTurn,
     StageLimits limits,
     Instant now) {
 
-  PlanningContext with(StageMemory other) {
+  PlanningContext with(RolloutHistory other) {
     return new PlanningContext(request, live, other, replicas, hasTurn, limits, now);
   }
 
@@ -34,24 +34,24 @@ record PlanningContext(
     if (request.source().hasTemplate()) {
       return request.version();
     }
-    return memory.trial() == null ? memory.proven() : memory.trial().version();
+    return history.trial() == null ? history.proven() : history.trial().version();
   }
 
   /** The version that the Deployment gets. */
   String target() {
-    if (memory.state() == VersionState.ROLLED_BACK && memory.predecessor() == null) {
-      return memory.proven();
+    if (history.state() == VersionState.ROLLED_BACK && history.predecessor() == null) {
+      return history.proven();
     }
-    var keepsTemplate = memory.state() == VersionState.QUEUED || !request.source().hasTemplate();
+    var keepsTemplate = history.state() == VersionState.QUEUED || !request.source().hasTemplate();
     return keepsTemplate ? live.version() : wanted();
   }
 
   boolean isWantedProven() {
-    return wanted().equals(memory.proven());
+    return wanted().equals(history.proven());
   }
 
   boolean isAnotherVersionWanted() {
-    return !memory.trial().version().equals(wanted());
+    return !history.trial().version().equals(wanted());
   }
 
   /**
@@ -63,7 +63,7 @@ record PlanningContext(
       return true;
     }
     var mayBeFailing =
-        !live.version().equals(memory.proven())
+        !live.version().equals(history.proven())
             && (live.readyPodsOf(live.version()) == 0
                 || new WorkerEvidence(live, live.version()).failure().isPresent());
     return request.source().hasTemplate()
@@ -84,7 +84,7 @@ record PlanningContext(
   }
 
   Optional<Failure> failure() {
-    return memory.failureOf(wanted());
+    return history.failureOf(wanted());
   }
 
   boolean hasFailed() {
@@ -95,7 +95,7 @@ record PlanningContext(
    * Whether the stage has, or would soon have, fewer workers of the proven version than it needs.
    */
   boolean lacksProvenWorkers() {
-    return replicas == 0 || live.podsOf(memory.proven()).count() < replicas || stopsFirst();
+    return replicas == 0 || live.podsOf(history.proven()).count() < replicas || stopsFirst();
   }
 
   boolean hasFailedOnRecords() {
@@ -103,7 +103,7 @@ record PlanningContext(
   }
 
   boolean isFailureFinal() {
-    return memory.hasFinalFailureOf(wanted());
+    return history.hasFinalFailureOf(wanted());
   }
 
   /**
@@ -111,10 +111,10 @@ record PlanningContext(
    * records. A crash before any worker has run is a start failure.
    */
   boolean isFailedRevert() {
-    return wanted().equals(memory.previous())
+    return wanted().equals(history.previous())
         && hasFailedOnRecords()
-        && (memory.trial().hasStarted()
-            || !memory.trial().recordFailures().offsets().isEmpty()
+        && (history.trial().hasStarted()
+            || !history.trial().recordFailures().offsets().isEmpty()
             || new WorkerEvidence(live, wanted()).failure().isPresent());
   }
 
@@ -122,13 +122,13 @@ record PlanningContext(
     return !isFailureFinal()
         && request.source().hasTemplate()
         && !lacksProvenWorkers()
-        && live.readyPodsOf(memory.proven()) >= replicas
-        && !isReplacingFor(memory.proven())
-        && hasLasted(memory.trial().rolledBackAt(), limits.retry());
+        && live.readyPodsOf(history.proven()) >= replicas
+        && !isReplacingFor(history.proven())
+        && hasLasted(history.trial().rolledBackAt(), limits.retry());
   }
 
   boolean isProvenBroken() {
-    return memory.trial() != null && hasLasted(memory.trial().brokenSince(), limits.broken());
+    return history.trial() != null && hasLasted(history.trial().brokenSince(), limits.broken());
   }
 
   /** Why the proven version cannot come back; empty if it can. */
@@ -141,10 +141,10 @@ record PlanningContext(
     if (difference.isPresent()) {
       return difference;
     }
-    if (memory.hasOutdatedProof()) {
+    if (history.hasOutdatedProof()) {
       return Optional.of("the values of its Secrets have changed");
     }
-    if (memory.trial().hasWrittenState()) {
+    if (history.trial().hasWrittenState()) {
       return Optional.of("the new version has committed state, which it may not understand");
     }
     if (isFailedRevert()) {
@@ -172,8 +172,8 @@ record PlanningContext(
 
   /** Whether the proven version returns, and replaces a worker that must not stop before that. */
   boolean returnsBesideWorkers() {
-    return memory.state() == VersionState.ROLLED_BACK
-        && live.podsOtherThan(memory.proven()).anyMatch(StagePod::mayCommit);
+    return history.state() == VersionState.ROLLED_BACK
+        && live.podsOtherThan(history.proven()).anyMatch(StagePod::mayCommit);
   }
 
   /** Why pods of the proven version do not run. */
@@ -182,15 +182,15 @@ record PlanningContext(
         live.predecessor()
             .map(LiveStage.Predecessor::deployment)
             .or(live::deployment)
-            .filter(holder -> holder.version().equals(memory.proven()))
+            .filter(holder -> holder.version().equals(history.proven()))
             .flatMap(LiveStage.Deployment::refusal);
     return Stream.concat(
-        refusal.stream(), live.podsOf(memory.proven()).flatMap(pod -> pod.problem().stream()));
+        refusal.stream(), live.podsOf(history.proven()).flatMap(pod -> pod.problem().stream()));
   }
 
   /** Whether this rollout has begun to stop an old worker first, and still has its reason. */
   boolean hasMadeRoom() {
-    var room = memory.room();
+    var room = history.room();
     return room != null
         && room.version().equals(wanted())
         && (request.stopsFirst() || !room.isRequested());
@@ -203,7 +203,7 @@ record PlanningContext(
   }
 
   boolean stopsFirst() {
-    return request.stopsFirst() || memory.room() != null;
+    return request.stopsFirst() || history.room() != null;
   }
 
   /** The oldest reason why a pod of the Deployment's version does not run. */
@@ -223,7 +223,7 @@ record PlanningContext(
   }
 
   boolean isOverdue(StartProblem problem) {
-    var room = memory.room();
+    var room = history.room();
     var since =
         room != null && room.since().isAfter(problem.since()) ? room.since() : problem.since();
     return switch (problem.kind()) {

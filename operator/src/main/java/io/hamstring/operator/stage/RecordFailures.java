@@ -54,14 +54,14 @@ public record RecordFailures(
 
   /** Adds what the workers report now. Idempotent. */
   RecordFailures update(PlanningContext context) {
-    if (isFinal || context.memory().state() == VersionState.QUEUED) {
+    if (isFinal || context.history().state() == VersionState.QUEUED) {
       return this;
     }
     var reported = with(new WorkerEvidence(context.live(), context.wanted()).failedRecords());
-    if (context.memory().usualRecordsPerFailure() > 0) {
+    if (context.history().usualRecordsPerFailure() > 0) {
       return new RecordFailures(reported.offsets, null, null, confirmed, false, isInherited);
     }
-    var proven = new WorkerEvidence(context.live(), context.memory().proven());
+    var proven = new WorkerEvidence(context.live(), context.history().proven());
     return proven.haveAllReported()
         ? reported.confirmWith(proven, context.obstacle().isEmpty())
         : reported;

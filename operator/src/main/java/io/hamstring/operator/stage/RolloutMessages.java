@@ -1,7 +1,7 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
-import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class RolloutMessages {
 
   /** The action that fits the origin of the change and the state of the stage. */
   private static String fix(PlanningContext context) {
-    var trial = context.memory().trial();
+    var trial = context.history().trial();
     if (trial == null) {
       return "fix the cause, so that the remaining pods can start";
     }
@@ -78,7 +78,7 @@ final class RolloutMessages {
    */
   private static Optional<String> comparison(PlanningContext context, Failure failure) {
     var live = context.live();
-    long usual = context.memory().usualRecordsPerFailure();
+    long usual = context.history().usualRecordsPerFailure();
     var evidence = new WorkerEvidence(live, failure.version());
     long blocked = evidence.blockedRecords();
     if (usual == 0
@@ -105,7 +105,7 @@ final class RolloutMessages {
    * not retry a version that needs the place of a working pod.
    */
   private static String retry(PlanningContext context, Failure failure) {
-    return context.memory().state() == VersionState.ROLLED_BACK && context.stopsFirst()
+    return context.history().state() == VersionState.ROLLED_BACK && context.stopsFirst()
         ? ". If the version is correct, retry it with the annotation %s=%s@%s on the pipeline"
             .formatted(PipelineAnnotations.RESTART, context.request().name(), failure.version())
         : "";
@@ -113,12 +113,12 @@ final class RolloutMessages {
 
   private static String outcome(PlanningContext context) {
     var live = context.live();
-    if (context.memory().state() == VersionState.ROLLED_BACK) {
+    if (context.history().state() == VersionState.ROLLED_BACK) {
       return ofReturn(context);
     }
-    long readyProven = live.readyPodsOf(context.memory().proven());
+    long readyProven = live.readyPodsOf(context.history().proven());
     var hasOldWorkers = live.podsOtherThan(context.wanted()).anyMatch(StagePod::isReady);
-    if (context.memory().state() == VersionState.FAILED
+    if (context.history().state() == VersionState.FAILED
         && context.obstacle().isPresent()
         && (context.lacksProvenWorkers() || readyProven < context.replicas())) {
       return "%s, and the last proven version cannot be restored because %s"
@@ -133,7 +133,7 @@ final class RolloutMessages {
   }
 
   private static String ofReturn(PlanningContext context) {
-    if (context.replicas() == 0 || context.live().readyPodsOf(context.memory().proven()) > 0) {
+    if (context.replicas() == 0 || context.live().readyPodsOf(context.history().proven()) > 0) {
       return "the operator has rolled back to the last proven version";
     }
     return "the last proven version is being restored, but is not ready yet%s, and %s"
@@ -156,7 +156,7 @@ final class RolloutMessages {
   }
 
   private static String reasonOf(PlanningContext context, StartProblem problem) {
-    var trial = context.memory().trial();
+    var trial = context.history().trial();
     return trial != null && trial.isSpecUnchanged()
         ? StartProblem.withoutSpecAdvice(problem.reason())
         : problem.reason();

@@ -25,12 +25,12 @@ public record StagePlan(
     Strategy strategy,
     boolean mayRunOldTemplate,
     int predecessorReplicas,
-    StageMemory memory,
+    RolloutHistory history,
     RolloutState forWorkers) {
 
   /** The version of the spec. While it is queued or rolled back, the Deployment has another one. */
   public String wantedVersion() {
-    return memory.trial() == null ? version : memory.trial().version();
+    return history.trial() == null ? version : history.trial().version();
   }
 
   /** Whether the Deployment is paused. */
@@ -42,8 +42,8 @@ public record StagePlan(
   public boolean allowsSleep() {
     return switch (phase) {
       case SLEEPING -> true;
-      case RUNNING -> memory.state() == VersionState.PROVEN;
-      case ON_TRIAL -> memory.trial().hasStarted();
+      case RUNNING -> history.state() == VersionState.PROVEN;
+      case ON_TRIAL -> history.trial().hasStarted();
       default -> false;
     };
   }
@@ -59,7 +59,7 @@ public record StagePlan(
         strategy,
         mayRunOldTemplate,
         0,
-        memory,
+        history,
         forWorkers);
   }
 
@@ -72,10 +72,10 @@ public record StagePlan(
     };
   }
 
-  /** The warning that is due if this plan replaces the stored memory; empty if none is. */
-  public Optional<String> warningAfter(StageMemory stored) {
-    return memory.outputs() == OutputHistory.MISSING && stored.outputs() != OutputHistory.MISSING
-        ? Optional.of(RolloutMessages.withoutOutput(memory.proven()))
+  /** The warning that is due if this plan replaces the stored history; empty if none is. */
+  public Optional<String> warningAfter(RolloutHistory stored) {
+    return history.outputs() == OutputHistory.MISSING && stored.outputs() != OutputHistory.MISSING
+        ? Optional.of(RolloutMessages.withoutOutput(history.proven()))
         : Optional.empty();
   }
 
@@ -87,7 +87,7 @@ public record StagePlan(
         && strategy == other.strategy
         && mayRunOldTemplate == other.mayRunOldTemplate
         && predecessorReplicas == other.predecessorReplicas
-        && memory.equals(other.memory)
+        && history.equals(other.history)
         && forWorkers.equals(other.forWorkers);
   }
 }

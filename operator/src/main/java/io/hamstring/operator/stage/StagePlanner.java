@@ -5,7 +5,7 @@ import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.Strategy;
-import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StagePod;
@@ -25,7 +25,7 @@ public final class StagePlanner {
   private final PlanningContext context;
   private final StageRequest request;
   private final LiveStage live;
-  private final StageMemory memory;
+  private final RolloutHistory history;
 
   private record Status(StagePhase phase, String message) {}
 
@@ -33,25 +33,25 @@ public final class StagePlanner {
     this.context = context;
     this.request = context.request();
     this.live = context.live();
-    this.memory = context.memory();
+    this.history = context.history();
   }
 
   /**
    * Plans the next state of a stage.
    *
-   * @param stored the memory of the last plan that was written
+   * @param stored the history of the last plan that was written
    * @param hasTurn whether few enough other stages roll out
    */
   public static StagePlan plan(
       StageRequest request,
       LiveStage live,
-      Optional<StageMemory> stored,
+      Optional<RolloutHistory> stored,
       boolean hasTurn,
       StageLimits limits,
       Instant now) {
     var replicas = ReplicaPlanner.plan(request, live);
-    var memory = stored.orElseGet(() -> MemoryUpdate.initial(request, live));
-    var start = new PlanningContext(request, live, memory, replicas.count(), hasTurn, limits, now);
+    var history = stored.orElseGet(() -> HistoryUpdate.initial(request, live));
+    var start = new PlanningContext(request, live, history, replicas.count(), hasTurn, limits, now);
     var awake = new StagePlanner(VersionTransitions.settle(start)).planWith(replicas);
     return sleeps(request, live, awake) ? awake.asleep(ReplicaPlanner.stop(request, live)) : awake;
   }
@@ -79,7 +79,7 @@ public final class StagePlanner {
         strategy(),
         mayRunOldTemplate(),
         predecessorReplicas(),
-        memory,
+        history,
         forWorkers());
   }
 
@@ -96,7 +96,7 @@ public final class StagePlanner {
    * version has started or is proven.
    */
   private Optional<Failure> failure() {
-    if (memory.state() == VersionState.FAILED || memory.state() == VersionState.ROLLED_BACK) {
+    if (history.state() == VersionState.FAILED || history.state() == VersionState.ROLLED_BACK) {
       return context.failure();
     }
     return context
@@ -136,10 +136,10 @@ public final class StagePlanner {
     if (failure.isPresent()) {
       return new Status(StagePhase.ROLLOUT_FAILED, RolloutMessages.failed(context, failure.get()));
     }
-    if (memory.state() == VersionState.QUEUED) {
+    if (history.state() == VersionState.QUEUED) {
       return new Status(StagePhase.QUEUED, RolloutMessages.QUEUED);
     }
-    var isOnTrial = memory.state() == VersionState.ON_TRIAL;
+    var isOnTrial = history.state() == VersionState.ON_TRIAL;
     var halt = haltReason().filter(any -> isOnTrial);
     if (halt.isPresent()) {
       return new Status(StagePhase.ROLLOUT_HALTED, halt.get());
@@ -174,9 +174,9 @@ public final class StagePlanner {
       return Strategy.RECREATE;
     }
     var isReturning =
-        memory.state() == VersionState.ROLLED_BACK
-            && memory.predecessor() == null
-            && context.isReplacingFor(memory.proven());
+        history.state() == VersionState.ROLLED_BACK
+            && history.predecessor() == null
+            && context.isReplacingFor(history.proven());
     if (isReturning && !context.returnsBesideWorkers()) {
       return Strategy.REPLACE_ALL;
     }
@@ -208,7 +208,7 @@ public final class StagePlanner {
   }
 
   private boolean returnsToPredecessor() {
-    return memory.state() == VersionState.ROLLED_BACK && memory.predecessor() != null;
+    return history.state() == VersionState.ROLLED_BACK && history.predecessor() != null;
   }
 
   /**
@@ -217,7 +217,7 @@ public final class StagePlanner {
    */
   private boolean isStoppedForPredecessor() {
     return returnsToPredecessor()
-        && (live.readyPodsOf(memory.proven()) > 0
+        && (live.readyPodsOf(history.proven()) > 0
             || !context.returnsBesideWorkers()
             || context.stopsFirst());
   }
@@ -231,21 +231,21 @@ public final class StagePlanner {
     if (returnsToPredecessor()) {
       return wanted;
     }
-    if (memory.predecessor() == null
+    if (history.predecessor() == null
         || live.predecessor().filter(other -> other.deployment().replicas() > 0).isEmpty()) {
       return 0;
     }
     int missing = wanted - (int) live.readyPodsOf(context.wanted());
-    if (memory.state() != VersionState.ON_TRIAL) {
+    if (history.state() != VersionState.ON_TRIAL) {
       return wanted;
     }
     return missing <= 0 ? 0 : context.stopsFirst() ? missing - 1 : wanted;
   }
 
   private RolloutState forWorkers() {
-    var trial = memory.trial();
+    var trial = history.trial();
     if (trial == null) {
-      return RolloutState.accepting(memory.proven());
+      return RolloutState.accepting(history.proven());
     }
     var isOnPoisonOnly =
         live.fallback().filter(LiveStage.Fallback::differsOnlyInOnPoison).isPresent();
@@ -259,7 +259,7 @@ public final class StagePlanner {
       baseline = new Baseline(baseline.blocked(), usualFailureRate(isAlone), baseline.batchTime());
     }
     return new RolloutState(
-        memory.hasOutdatedProof() ? RolloutState.outdated(memory.proven()) : memory.proven(),
+        history.hasOutdatedProof() ? RolloutState.outdated(history.proven()) : history.proven(),
         context.hasFailedOnRecords() ? trial.version() : "",
         isAlone ? trial.version() : "",
         baseline,
@@ -274,7 +274,7 @@ public final class StagePlanner {
    * lone version if that would stop the stage, or if such records may be normal.
    */
   private long usualFailureRate(boolean isAlone) {
-    var known = Optional.ofNullable(memory.recordsPerFailure());
+    var known = Optional.ofNullable(history.recordsPerFailure());
     var isUnknown =
         known.isEmpty() && live.fallback().filter(LiveStage.Fallback::canGiveUpRecords).isPresent();
     return isAlone && (isUnknown || context.obstacle().isPresent())
@@ -284,8 +284,8 @@ public final class StagePlanner {
 
   /** Whether the version on trial has nobody to leave its partitions to. */
   private boolean isAlone() {
-    var version = memory.trial().version();
-    if (memory.state() == VersionState.ROLLED_BACK) {
+    var version = history.trial().version();
+    if (history.state() == VersionState.ROLLED_BACK) {
       return context.returnsBesideWorkers()
           && live.podsOtherThan(version).noneMatch(StagePod::isReady);
     }

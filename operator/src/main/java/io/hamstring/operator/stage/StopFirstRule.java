@@ -1,6 +1,6 @@
 package io.hamstring.operator.stage;
 
-import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
 
@@ -33,7 +33,7 @@ final class StopFirstRule {
     if (!isAllowed) {
       return MayStop.NONE;
     }
-    var isReturn = target.equals(context.memory().proven());
+    var isReturn = target.equals(context.history().proven());
     var problems = isReturn ? context.returnProblems() : context.startProblems();
     var isHeldByIdlePods =
         (isReturn || isTrialWithoutProvenWorkers(context))
@@ -52,7 +52,7 @@ final class StopFirstRule {
     var live = context.live();
     long ready = live.pods().stream().filter(StagePod::isReady).count();
     var hasNothingToLose =
-        ready == 0 && (context.memory().trial() == null || context.isProvenBroken());
+        ready == 0 && (context.history().trial() == null || context.isProvenBroken());
     var hasFailedOtherwise =
         context.failure().filter(one -> one.kind() != Failure.Kind.NO_ROOM).isPresent();
     // Of several pods, Kubernetes stops those first that are not ready.
@@ -69,7 +69,7 @@ final class StopFirstRule {
    * not wait for workers that have committed nothing lately.
    */
   private static boolean mayStopForReturn(PlanningContext context) {
-    var isIdle = areOthersIdle(context, context.memory().proven());
+    var isIdle = areOthersIdle(context, context.history().proven());
     return context.returnsBesideWorkers()
         && context
             .returnProblems()
@@ -78,9 +78,10 @@ final class StopFirstRule {
   }
 
   private static boolean isTrialWithoutProvenWorkers(PlanningContext context) {
-    var memory = context.memory();
-    return memory.state() == VersionState.ON_TRIAL
-        && (context.isProvenBroken() || context.live().podsOf(memory.proven()).findAny().isEmpty());
+    var history = context.history();
+    return history.state() == VersionState.ON_TRIAL
+        && (context.isProvenBroken()
+            || context.live().podsOf(history.proven()).findAny().isEmpty());
   }
 
   /**

@@ -9,7 +9,7 @@ import static io.hamstring.operator.stage.VersionState.ROLLED_BACK;
 import static java.util.function.Predicate.not;
 
 import io.hamstring.contract.report.RolloutState.Baseline;
-import io.hamstring.operator.stage.StageMemory.Trial;
+import io.hamstring.operator.stage.RolloutHistory.Trial;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -46,24 +46,24 @@ final class VersionTransitions {
 
   /** Follows the table until no row matches. */
   static PlanningContext settle(PlanningContext start) {
-    var context = MemoryUpdate.apply(start);
+    var context = HistoryUpdate.apply(start);
     for (int steps = 0; steps <= TABLE.size(); steps++) {
       var current = context;
       var next =
           TABLE.stream()
               .filter(
-                  row -> row.from().contains(current.memory().state()) && row.when().test(current))
+                  row -> row.from().contains(current.history().state()) && row.when().test(current))
               .findFirst();
       if (next.isEmpty()) {
         return context;
       }
-      context = MemoryUpdate.apply(context.with(enter(next.get().to(), context)));
+      context = HistoryUpdate.apply(context.with(enter(next.get().to(), context)));
     }
-    throw new IllegalStateException("the transitions form a cycle at " + context.memory());
+    throw new IllegalStateException("the transitions form a cycle at " + context.history());
   }
 
   private static Trial nextTrial(PlanningContext context) {
-    var earlier = context.memory().trial();
+    var earlier = context.history().trial();
     var isEdit = context.request().source() == StageRequest.Source.EDIT;
     // An upgrade or a rotated Secret changes the hash of a failed version, but does not fix it.
     var hasFailedBefore =
@@ -76,11 +76,11 @@ final class VersionTransitions {
             hasFailedBefore ? RecordFailures.INHERITED : RecordFailures.NONE);
   }
 
-  private static StageMemory enter(VersionState state, PlanningContext context) {
-    var trial = context.memory().trial();
+  private static RolloutHistory enter(VersionState state, PlanningContext context) {
+    var trial = context.history().trial();
 
     return context
-        .memory()
+        .history()
         .in(
             state,
             switch (state) {

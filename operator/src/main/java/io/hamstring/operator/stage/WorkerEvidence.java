@@ -10,7 +10,7 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.operator.stage.StageMemory.Failure;
+import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePod;
 import java.time.Duration;

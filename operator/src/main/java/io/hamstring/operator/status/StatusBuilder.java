@@ -144,7 +144,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       var plan = state.plans().get(stage.name());
       if (plan != null && !stage.isDraining()) {
         status.version = plan.wantedVersion();
-        status.versionState = plan.memory().state().id();
+        status.versionState = plan.history().state().id();
       }
       status.scaling =
           state.scalingPlan().scalingOf(stage.name()).map(StatusBuilder::scaling).orElse(null);

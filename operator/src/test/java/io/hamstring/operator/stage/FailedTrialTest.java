@@ -59,8 +59,8 @@ class FailedTrialTest {
     stage.run(600).source = source;
     stage.edit(Behaviour.GOOD);
 
-    assertThat(stage.run(60).plan.memory().state()).isEqualTo(afterAMinute);
-    assertThat(stage.run(300).plan.memory().proven()).isEqualTo(stage.version);
+    assertThat(stage.run(60).plan.history().state()).isEqualTo(afterAMinute);
+    assertThat(stage.run(300).plan.history().proven()).isEqualTo(stage.version);
   }
 
   @Test
@@ -72,8 +72,8 @@ class FailedTrialTest {
     canary.failOnRecord();
     stage.run(50).pods().forEach(pod -> pod.setBlocked(false));
 
-    assertThat(stage.run(200).plan.memory().trial().recordFailures().confirmed()).isEqualTo(1);
-    assertThat(stage.run(200).plan.memory().proven()).isEqualTo(stage.version);
+    assertThat(stage.run(200).plan.history().trial().recordFailures().confirmed()).isEqualTo(1);
+    assertThat(stage.run(200).plan.history().proven()).isEqualTo(stage.version);
   }
 
   @ParameterizedTest
@@ -90,7 +90,7 @@ class FailedTrialTest {
     }
     stage.run(30).hasOperator = true;
 
-    assertThat(stage.run(30).plan.memory().trial().recordFailures().confirmed())
+    assertThat(stage.run(30).plan.history().trial().recordFailures().confirmed())
         .isEqualTo(confirmed);
   }
 
@@ -98,7 +98,7 @@ class FailedTrialTest {
   void versionThatCannotBeRolledBackKeepsBeingRetried() {
     stage.changeOutputs(Behaviour.SOMETIMES_THROWING);
 
-    assertThat(stage.run(3600).plan.memory().state()).isEqualTo(VersionState.FAILED);
+    assertThat(stage.run(3600).plan.history().state()).isEqualTo(VersionState.FAILED);
     assertThat(stage.plan.message()).doesNotContain("not retried");
   }
 
@@ -108,20 +108,20 @@ class FailedTrialTest {
     noisy.hasBadRecords = true;
     noisy.run(60).edit(Behaviour.SOMETIMES_THROWING);
 
-    assertThat(noisy.run(3600).plan.memory().state()).isEqualTo(VersionState.FAILED);
+    assertThat(noisy.run(3600).plan.history().state()).isEqualTo(VersionState.FAILED);
   }
 
   @Test
-  void memorySurvivesSerializationAtEveryStep() throws IOException {
+  void historySurvivesSerializationAtEveryStep() throws IOException {
     var json = Mappers.acrossReleases().build();
     stage.edit(Behaviour.GOOD);
     stage.run(120).edit(Behaviour.SOMETIMES_THROWING);
     for (int step = 0; step < 40; step++) {
-      var memory = stage.run(5).plan.memory();
-      assertThat(json.readValue(json.writeValueAsString(memory), StageMemory.class))
-          .isEqualTo(memory);
+      var history = stage.run(5).plan.history();
+      assertThat(json.readValue(json.writeValueAsString(history), RolloutHistory.class))
+          .isEqualTo(history);
     }
-    assertThat(stage.plan.memory().hasFinalFailureOf(stage.version)).isTrue();
+    assertThat(stage.plan.history().hasFinalFailureOf(stage.version)).isTrue();
   }
 
   @Test
@@ -188,7 +188,7 @@ class FailedTrialTest {
   private SimulatedPod startHealthyCanary() {
     stage.trialDuration = Duration.ofMinutes(2);
     stage.edit(Behaviour.GOOD);
-    assertThat(stage.run(60).plan.memory().state()).isEqualTo(VersionState.ON_TRIAL);
+    assertThat(stage.run(60).plan.history().state()).isEqualTo(VersionState.ON_TRIAL);
     return stage.pods().stream()
         .filter(pod -> pod.version().equals(stage.version))
         .findAny()

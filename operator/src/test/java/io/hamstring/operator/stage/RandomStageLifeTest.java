@@ -196,7 +196,7 @@ class RandomStageLifeTest {
     private void followAdviceToTryAgain() {
       var behaviour = Behaviour.of(stage.version);
       if (behaviour.works() && stage.plan.message().contains(PipelineAnnotations.RESTART)) {
-        assertThat(stage.readyPodsOf(stage.plan.memory().proven())).isEqualTo(2);
+        assertThat(stage.readyPodsOf(stage.plan.history().proven())).isEqualTo(2);
         stage.edit(behaviour);
         run(SECONDS_TO_SETTLE);
       }
@@ -275,7 +275,7 @@ class RandomStageLifeTest {
       stage.source = Source.SAME_SPEC;
       stage.hasTurn = random.nextBoolean();
       if (isAtRest && !stage.hasTurn) {
-        assertThat(stage.plan(Optional.of(stage.plan.memory())).rollout())
+        assertThat(stage.plan(Optional.of(stage.plan.history())).rollout())
             .isEqualTo(StagePhase.QUEUED);
       }
     }
@@ -293,7 +293,7 @@ class RandomStageLifeTest {
     private void rename() {
       if (stage.deployment != null
           && stage.predecessor == null
-          && stage.deployment.version().equals(stage.plan.memory().proven())) {
+          && stage.deployment.version().equals(stage.plan.history().proven())) {
         stage.rename(anyBehaviour());
         versions.clear();
         versions.add(stage.version);
@@ -345,7 +345,7 @@ class RandomStageLifeTest {
         if (stage.hasOperator) {
           checkSleep();
           checkFinalFailure();
-          checkMemory();
+          checkHistory();
           checkStatus();
           continueReplay();
         }
@@ -361,7 +361,7 @@ class RandomStageLifeTest {
       var plan = stage.plan;
       if (plan.phase() == StagePhase.SLEEPING) {
         assertThat(wantedPods(plan)).isZero();
-        assertThat(plan.memory().state()).isIn(VersionState.PROVEN, VersionState.ON_TRIAL);
+        assertThat(plan.history().state()).isIn(VersionState.PROVEN, VersionState.ON_TRIAL);
         assertThat(stage.hasKafka && stage.hasLag())
             .as("records wait for a sleeping stage")
             .isFalse();
@@ -373,10 +373,10 @@ class RandomStageLifeTest {
       }
     }
 
-    private void checkMemory() {
-      var memory = stage.plan.memory();
-      assertThat(Behaviour.of(memory.proven()).works()).as("the proven version works").isTrue();
-      assertThat(stage.plan.forWorkers().proven()).isEqualTo(memory.proven());
+    private void checkHistory() {
+      var history = stage.plan.history();
+      assertThat(Behaviour.of(history.proven()).works()).as("the proven version works").isTrue();
+      assertThat(stage.plan.forWorkers().proven()).isEqualTo(history.proven());
       assertThat(stage.pods())
           .as("workers that give up good records")
           .noneMatch(SimulatedPod::givesUpGoodRecords);
@@ -386,10 +386,10 @@ class RandomStageLifeTest {
     private void checkFinalFailure() {
       var plan = stage.plan;
       var wanted = plan.wantedVersion();
-      var isFinal = plan.memory().hasFinalFailureOf(wanted);
+      var isFinal = plan.history().hasFinalFailureOf(wanted);
       if (isFinal || wanted.equals(finallyFailed)) {
         assertThat(Behaviour.of(wanted).works()).as("a healthy version failed finally").isFalse();
-        assertThat(plan.memory().state()).isEqualTo(VersionState.ROLLED_BACK);
+        assertThat(plan.history().state()).isEqualTo(VersionState.ROLLED_BACK);
       }
       finallyFailed = isFinal ? wanted : null;
     }
@@ -400,15 +400,15 @@ class RandomStageLifeTest {
       assertThat(plan.isHalted()).as("workers that run a trial are halted").isFalse();
       if (message.contains("rolled back to the last proven version")) {
         var holder = stage.predecessor == null ? stage.deployment : stage.predecessor;
-        assertThat(holder.version()).isEqualTo(plan.memory().proven());
+        assertThat(holder.version()).isEqualTo(plan.history().proven());
         assertThat(holder.replicas()).isEqualTo(wantedPods(plan));
       }
       if (message.contains("trust the version")) {
-        assertThat(Behaviour.of(plan.memory().trial().version()).works())
+        assertThat(Behaviour.of(plan.history().trial().version()).works())
             .as("a good version is blamed")
             .isFalse();
       }
-      if (plan.memory().state() == VersionState.ROLLED_BACK && wantedPods(plan) > 0) {
+      if (plan.history().state() == VersionState.ROLLED_BACK && wantedPods(plan) > 0) {
         assertThat(plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
       }
     }
@@ -422,13 +422,13 @@ class RandomStageLifeTest {
         assertThat(stage.plan.replicas().count()).isZero();
         assertThat(stage.plan.predecessorReplicas()).isZero();
         stage.isStoppedForReplay = false;
-        var resumed = stage.plan(Optional.of(stage.plan.memory()));
+        var resumed = stage.plan(Optional.of(stage.plan.history()));
         if (replicasBeforeReplay > 0 && !stage.isSuspended && stage.replicas.isEmpty()) {
           // An edit meanwhile adds the pod for a standby worker.
           assertThat(wantedPods(resumed))
               .isIn(replicasBeforeReplay, Math.max(replicasBeforeReplay, 1 + stage.standby));
         }
-        if (resumed.memory().failureOf(resumed.version()).isPresent()
+        if (resumed.history().failureOf(resumed.version()).isPresent()
             && resumed.replicas().count() > 0) {
           assertThat(waitsWithGoodReason(resumed)).as("a failed version may start").isTrue();
         }
@@ -436,7 +436,7 @@ class RandomStageLifeTest {
           && stage.source.hasTemplate()
           && stage.plan.unfinishedRollout().isEmpty()) {
         assertThat(stage.plan.version()).isEqualTo(stage.version);
-        assertThat(stage.plan.memory().failureOf(stage.version)).isEmpty();
+        assertThat(stage.plan.history().failureOf(stage.version)).isEmpty();
         isRewindWaiting = false;
         stopForReplay();
       }
@@ -521,7 +521,7 @@ class RandomStageLifeTest {
               .filter(pod -> pod.isRunning() && !pod.version().equals(stage.plan.version()))
               .count();
       if (stage.traffic == Traffic.OUT_OF_REACH
-          && stage.plan.memory().state() == VersionState.ON_TRIAL
+          && stage.plan.history().state() == VersionState.ON_TRIAL
           && oldWorkers < before) {
         servedAt = stage.now;
       }
@@ -543,7 +543,7 @@ class RandomStageLifeTest {
           assertThat(stage.pods()).as("the retries have ended").allMatch(SimulatedPod::works);
         }
         if (!waitsWithGoodReason(plan)) {
-          assertThat(stage.readyPodsOf(plan.memory().proven())).isEqualTo(2);
+          assertThat(stage.readyPodsOf(plan.history().proven())).isEqualTo(2);
         }
       }
     }

@@ -61,11 +61,11 @@ class RolloutMessagesTest {
             TrialPolicy.DEFAULT_DURATION,
             PipelineAnnotations.of(Map.of()),
             StageRequest.Source.SAME_SPEC);
-    var memory =
-        StageMemory.proven("v1")
+    var history =
+        RolloutHistory.proven("v1")
             .withRecordsPerFailure(recordsPerFailure)
-            .in(VersionState.ON_TRIAL, StageMemory.Trial.of("v2", Baseline.NONE));
-    return StagePlanner.plan(request, live(), Optional.of(memory), true, StageLimits.DEFAULT, T0)
+            .in(VersionState.ON_TRIAL, RolloutHistory.Trial.of("v2", Baseline.NONE));
+    return StagePlanner.plan(request, live(), Optional.of(history), true, StageLimits.DEFAULT, T0)
         .message();
   }
 

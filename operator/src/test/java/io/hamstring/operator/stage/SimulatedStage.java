@@ -79,8 +79,8 @@ final class SimulatedStage {
   DeploymentModel<SimulatedPod> predecessor;
   StagePlan plan;
   ScalingDecision scaling = ScalingDecision.of(1, now);
-  private StageMemory memory;
-  private StageMemory predecessorsMemory;
+  private RolloutHistory history;
+  private RolloutHistory predecessorsHistory;
   private OptionalInt predecessorsReplicas;
   private RolloutState rollout = RolloutState.accepting("");
   private OptionalInt replicasBeforeStop = OptionalInt.empty();
@@ -156,10 +156,10 @@ final class SimulatedStage {
 
   void rename(Behaviour behaviour) {
     predecessor = deployment;
-    predecessorsMemory = memory;
+    predecessorsHistory = history;
     predecessorsReplicas = replicasBeforeStop;
     deployment = null;
-    memory = null;
+    history = null;
     replicasBeforeStop = OptionalInt.empty();
     edit(behaviour);
   }
@@ -221,7 +221,7 @@ final class SimulatedStage {
 
   private void runOperator() {
     scaling = maySleep && plan != null ? decideSleep() : scaling;
-    plan = plan(Optional.ofNullable(memory));
+    plan = plan(Optional.ofNullable(history));
     followState();
     write();
     if (maySleep && source == Source.EDIT) {
@@ -235,7 +235,7 @@ final class SimulatedStage {
    * when only its workers have partitions.
    */
   private void followState() {
-    var proven = plan.memory().proven();
+    var proven = plan.history().proven();
     var own = pods().stream().filter(pod -> pod.version().equals(proven)).toList();
     var others = pods().stream().filter(pod -> !own.contains(pod)).toList();
     if (hasReports
@@ -250,7 +250,7 @@ final class SimulatedStage {
 
   /** Whether the proven version still fits the topics, the Secret and the state. */
   boolean canProvenVersionReturn() {
-    var proven = plan.memory().proven();
+    var proven = plan.history().proven();
     return wirings.get(proven).equals(wiring)
         && secretChangesAt.get(proven) == secretChanges
         && !proven.equals(overwrittenVersion)
@@ -290,7 +290,7 @@ final class SimulatedStage {
         .decide(scaling);
   }
 
-  StagePlan plan(Optional<StageMemory> stored) {
+  StagePlan plan(Optional<RolloutHistory> stored) {
     var request =
         new StageRequest(
             "pipeline",
@@ -309,7 +309,7 @@ final class SimulatedStage {
     var proven =
         StagePlanner.plan(
                 request, live(Optional.empty()), stored, hasTurn, StageLimits.DEFAULT, now)
-            .memory()
+            .history()
             .proven();
     var fallback =
         new LiveStage.Fallback(
@@ -332,9 +332,9 @@ final class SimulatedStage {
                 model ->
                     new LiveStage.Predecessor(
                         "former",
-                        predecessorsMemory.proven(),
-                        predecessorsMemory.recordsPerFailure(),
-                        predecessorsMemory.outputs() == OutputHistory.USUAL,
+                        predecessorsHistory.proven(),
+                        predecessorsHistory.recordsPerFailure(),
+                        predecessorsHistory.outputs() == OutputHistory.USUAL,
                         observe(model, predecessorsReplicas))),
         fallback,
         Optional.of(new LiveStage.Kafka(hasKafka, 0, 0)));
@@ -358,10 +358,10 @@ final class SimulatedStage {
   }
 
   private void write() {
-    if (memory != null && !memory.proven().equals(plan.memory().proven())) {
-      previousProven = memory.proven();
+    if (history != null && !history.proven().equals(plan.history().proven())) {
+      previousProven = history.proven();
     }
-    memory = plan.memory();
+    history = plan.history();
     rollout = plan.forWorkers();
     replicasBeforeStop = plan.replicas().beforeStop();
     if (deployment == null) {
@@ -382,7 +382,7 @@ final class SimulatedStage {
           case REPLACE_ALL, RECREATE -> count;
         });
     deployment.scale(count);
-    if (memory.predecessor() == null) {
+    if (history.predecessor() == null) {
       predecessor = null;
     } else {
       predecessor.scale(plan.predecessorReplicas());

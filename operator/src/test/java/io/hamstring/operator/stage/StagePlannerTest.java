@@ -49,7 +49,7 @@ class StagePlannerTest {
         .as("an edit wakes the stage, and an upgrade does not")
         .isEqualTo(source == StageRequest.Source.EDIT ? 3 : 0);
     assertThat(stage.run(3600).plan.phase()).isEqualTo(StagePhase.SLEEPING);
-    assertThat(stage.plan.memory().state()).isEqualTo(VersionState.ON_TRIAL);
+    assertThat(stage.plan.history().state()).isEqualTo(VersionState.ON_TRIAL);
 
     stage.traffic = Traffic.ALL_PARTITIONS;
     assertThat(stage.run(60).readyPodsOf(good)).isEqualTo(3);
@@ -65,7 +65,7 @@ class StagePlannerTest {
     stage.edit(Behaviour.GOOD);
     stage.scaling = stage.scaling.afterEdit(stage.now);
 
-    var plan = stage.plan(Optional.of(stage.plan.memory()));
+    var plan = stage.plan(Optional.of(stage.plan.history()));
 
     assertThat(plan.replicas().count()).isPositive();
     assertThat(plan.mayRunOldTemplate()).isTrue();
@@ -81,7 +81,7 @@ class StagePlannerTest {
       default -> stage.isStoppedForReplay = true;
     }
 
-    assertThat(stage.plan(Optional.of(stage.plan.memory())).mayRunOldTemplate()).isFalse();
+    assertThat(stage.plan(Optional.of(stage.plan.history())).mayRunOldTemplate()).isFalse();
   }
 
   @ParameterizedTest
@@ -188,7 +188,7 @@ class StagePlannerTest {
     stage.annotations.put(PipelineAnnotations.STOP_FIRST, "*");
     stage.edit(Behaviour.GOOD);
     stage.run(15).waitForNode = Duration.ofHours(1);
-    assertThat(stage.run(60).plan.memory().proven()).isEqualTo(stage.version);
+    assertThat(stage.run(60).plan.history().proven()).isEqualTo(stage.version);
     assertThat(stage.readyPodsOf(good)).isEqualTo(1);
 
     stage.hasKafka = false;
@@ -355,7 +355,7 @@ class StagePlannerTest {
 
     quiet.run(3600).traffic = Traffic.ALL_PARTITIONS;
 
-    assertThat(quiet.run(60).plan.memory().proven()).isEqualTo(quiet.version);
+    assertThat(quiet.run(60).plan.history().proven()).isEqualTo(quiet.version);
   }
 
   @Test
@@ -428,7 +428,7 @@ class StagePlannerTest {
     for (int minute = 0; minute < 5; minute++) {
       assertThat(stage.run(60).plan.phase()).isNotEqualTo(StagePhase.ROLLOUT_FAILED);
     }
-    assertThat(stage.plan.memory().proven()).isEqualTo(stage.version);
+    assertThat(stage.plan.history().proven()).isEqualTo(stage.version);
   }
 
   @Test
@@ -464,7 +464,7 @@ class StagePlannerTest {
 
     fresh.edit(Behaviour.GOOD);
 
-    assertThat(fresh.run(60).plan.memory()).isEqualTo(StageMemory.proven(fresh.version));
+    assertThat(fresh.run(60).plan.history()).isEqualTo(RolloutHistory.proven(fresh.version));
   }
 
   @Test
@@ -498,6 +498,6 @@ class StagePlannerTest {
     stage.traffic = Traffic.NONE;
     stage.edit(behaviour);
     assertThat(stage.run(200).readyPodsOf(stage.version)).isEqualTo(3);
-    assertThat(stage.plan.memory().proven()).isEqualTo(good);
+    assertThat(stage.plan.history().proven()).isEqualTo(good);
   }
 }

@@ -17,7 +17,7 @@ import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
-import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
@@ -171,7 +171,7 @@ class SleepingWorkersTest {
         Strategy.START_FIRST,
         true,
         0,
-        StageMemory.proven("v1"),
+        RolloutHistory.proven("v1"),
         RolloutState.accepting("v1"));
   }
 }

@@ -15,7 +15,7 @@ import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.TestSpecs;
-import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.symptom.SymptomCauses;
@@ -278,7 +278,7 @@ class WaitingRecordsTest {
         Strategy.START_FIRST,
         true,
         0,
-        StageMemory.proven("v1"),
+        RolloutHistory.proven("v1"),
         RolloutState.accepting("v1"));
   }
 

@@ -9,7 +9,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.stage.OutputHistory;
-import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.StageRequest;
 import io.hamstring.operator.stage.VersionState;
 import io.hamstring.operator.telemetry.LiveStage;
@@ -44,9 +44,9 @@ public record LiveStageReader(
     return new RolloutConfigMap(pods.rolloutEntriesOf(PipelineKey.of(pipeline).stage(stage)));
   }
 
-  Optional<StageMemory> memoryOf(Pipeline pipeline, String stage, Instant now) {
+  Optional<RolloutHistory> historyOf(Pipeline pipeline, String stage, Instant now) {
     var version = deploymentOf(pipeline, stage).map(StageDeployment::version).orElse("");
-    return configMapOf(pipeline, stage).memory(version, now);
+    return configMapOf(pipeline, stage).history(version, now);
   }
 
   /** The wiring in the configuration of a pod template; empty if that configuration is gone. */
@@ -58,9 +58,9 @@ public record LiveStageReader(
   Optional<String> predecessorOf(
       HamstringPipeline owner, Pipeline pipeline, PipelineStage stage, Instant now) {
     var names = pipeline.stages().stream().map(PipelineStage::name).toList();
-    var memory = memoryOf(pipeline, stage.name(), now);
-    if (memory.isPresent() || deploymentOf(pipeline, stage.name()).isPresent()) {
-      return memory.map(StageMemory::predecessor).filter(name -> !names.contains(name));
+    var history = historyOf(pipeline, stage.name(), now);
+    if (history.isPresent() || deploymentOf(pipeline, stage.name()).isPresent()) {
+      return history.map(RolloutHistory::predecessor).filter(name -> !names.contains(name));
     }
     return objects.deploymentsOf(owner).stream()
         .filter(
@@ -72,13 +72,15 @@ public record LiveStageReader(
         .filter(name -> !names.contains(name))
         .filter(
             name ->
-                memoryOf(pipeline, name, now).filter(LiveStageReader::hasNoProvenVersion).isEmpty())
+                historyOf(pipeline, name, now)
+                    .filter(LiveStageReader::hasNoProvenVersion)
+                    .isEmpty())
         .sorted()
         .findFirst();
   }
 
-  private static boolean hasNoProvenVersion(StageMemory memory) {
-    return memory.state() == VersionState.FIRST || memory.predecessor() != null;
+  private static boolean hasNoProvenVersion(RolloutHistory history) {
+    return history.state() == VersionState.FIRST || history.predecessor() != null;
   }
 
   LiveStage read(
@@ -89,7 +91,7 @@ public record LiveStageReader(
       Instant now) {
     var own = deploymentOf(pipeline, request.name());
     var earlier = predecessor.flatMap(name -> deploymentOf(pipeline, name));
-    var earlierMemory = predecessor.flatMap(name -> memoryOf(pipeline, name, now));
+    var earlierHistory = predecessor.flatMap(name -> historyOf(pipeline, name, now));
     var window = telemetry.of(PipelineKey.of(pipeline).stage(request.name()));
     var maxAge = config.thresholds(pipeline).maxReportAge();
     return new LiveStage(
@@ -112,10 +114,10 @@ public record LiveStageReader(
             live ->
                 new LiveStage.Predecessor(
                     predecessor.get(),
-                    earlierMemory.map(StageMemory::proven).orElse(live.version()),
-                    earlierMemory.map(StageMemory::recordsPerFailure).orElse(null),
-                    earlierMemory
-                        .filter(memory -> memory.outputs() == OutputHistory.USUAL)
+                    earlierHistory.map(RolloutHistory::proven).orElse(live.version()),
+                    earlierHistory.map(RolloutHistory::recordsPerFailure).orElse(null),
+                    earlierHistory
+                        .filter(history -> history.outputs() == OutputHistory.USUAL)
                         .isPresent(),
                     live.describe(Optional.empty(), Optional.empty()))),
         proven.map(ProvenTemplate::fallback),

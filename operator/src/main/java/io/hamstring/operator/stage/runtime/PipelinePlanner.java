@@ -13,8 +13,8 @@ import io.hamstring.operator.resources.StageDeployment;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.StageLimits;
-import io.hamstring.operator.stage.StageMemory;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.stage.StagePlanner;
 import io.hamstring.operator.stage.StageRequest;
@@ -127,7 +127,7 @@ public final class PipelinePlanner {
               reader.predecessorOf(owner, pipeline, stage, clock.instant()),
               Optional.empty());
       var plan = plan(inputs);
-      if (plan.memory().trial() != null) {
+      if (plan.history().trial() != null) {
         inputs = inputs.with(provenTemplate(inputs, plan, wanted));
         plan = plan(inputs);
       }
@@ -135,7 +135,7 @@ public final class PipelinePlanner {
       reconciled.put(stage.name(), new Reconciled(inputs, plan));
       plans.put(stage.name(), plan);
     }
-    if (plans.values().stream().allMatch(plan -> plan.memory().trial() == null)) {
+    if (plans.values().stream().allMatch(plan -> plan.history().trial() == null)) {
       fallbacks.release(PipelineKey.of(pipeline));
     }
     latest.set(new Latest(Map.copyOf(reconciled), Map.copyOf(plans)));
@@ -189,16 +189,16 @@ public final class PipelinePlanner {
             inputs.source());
     var live = reader.read(inputs.pipeline(), request, inputs.predecessor(), inputs.proven(), now);
     // A removed stage keeps its objects as they are.
-    Optional<StageMemory> memory =
+    Optional<RolloutHistory> history =
         stage.isDraining()
             ? Optional.empty()
-            : reader.memoryOf(inputs.pipeline(), stage.name(), now);
+            : reader.historyOf(inputs.pipeline(), stage.name(), now);
     var key = PipelineKey.of(inputs.pipeline()).stage(stage.name());
-    var plan = StagePlanner.plan(request, live, memory, false, StageLimits.DEFAULT, now);
+    var plan = StagePlanner.plan(request, live, history, false, StageLimits.DEFAULT, now);
     if (plan.rollout() == StagePhase.QUEUED
         && inputs.source().hasTemplate()
         && slots.tryAcquire(key, now)) {
-      plan = StagePlanner.plan(request, live, memory, true, StageLimits.DEFAULT, now);
+      plan = StagePlanner.plan(request, live, history, true, StageLimits.DEFAULT, now);
     }
     long ready = live.readyPodsOf(plan.version());
     if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
@@ -220,9 +220,9 @@ public final class PipelinePlanner {
       Optional<StageDeployment> live) {
     var outdated =
         reader
-            .memoryOf(pipeline, stage.name(), clock.instant())
-            .filter(StageMemory::hasOutdatedProof)
-            .map(StageMemory::proven);
+            .historyOf(pipeline, stage.name(), clock.instant())
+            .filter(RolloutHistory::hasOutdatedProof)
+            .map(RolloutHistory::proven);
     return desired.stream()
         .filter(
             object ->
@@ -240,7 +240,7 @@ public final class PipelinePlanner {
   private Optional<ProvenTemplate> provenTemplate(
       Inputs inputs, StagePlan plan, Optional<PodTemplateSpec> wanted) {
     var namespace = inputs.pipeline().namespace();
-    return findTemplate(inputs, plan.memory())
+    return findTemplate(inputs, plan.history())
         .flatMap(
             template -> {
               var missing =
@@ -281,15 +281,15 @@ public final class PipelinePlanner {
         || onPoison.then() == WorkerSettings.OnPoison.Then.SKIP;
   }
 
-  private Optional<PodTemplateSpec> findTemplate(Inputs inputs, StageMemory memory) {
+  private Optional<PodTemplateSpec> findTemplate(Inputs inputs, RolloutHistory history) {
     var name = inputs.stage().name();
-    var holder = Optional.ofNullable(memory.predecessor()).orElse(name);
+    var holder = Optional.ofNullable(history.predecessor()).orElse(name);
     var live = reader.deploymentOf(inputs.pipeline(), holder);
     var current =
         live.map(StageDeployment::template)
-            .filter(template -> PodTemplates.versionOf(template).equals(memory.proven()))
+            .filter(template -> PodTemplates.versionOf(template).equals(history.proven()))
             .map(PodTemplates::versionOnly);
-    if (memory.predecessor() != null) {
+    if (history.predecessor() != null) {
       return current;
     }
     var known =
@@ -302,10 +302,10 @@ public final class PipelinePlanner {
     return Stream.concat(
             known.stream(),
             reader.configMapOf(inputs.pipeline(), name).fallbackWith(hash.orElse(null)).stream())
-        .filter(template -> PodTemplates.versionOf(template).equals(memory.proven()))
+        .filter(template -> PodTemplates.versionOf(template).equals(history.proven()))
         .findFirst()
         .or(() -> current)
-        .or(() -> live.flatMap(one -> fallbacks.inReplicaSets(one.object(), memory.proven())));
+        .or(() -> live.flatMap(one -> fallbacks.inReplicaSets(one.object(), history.proven())));
   }
 
   private PlannedStage withObjects(
@@ -313,16 +313,16 @@ public final class PipelinePlanner {
       StagePlan plan,
       Optional<PodTemplateSpec> wanted,
       Optional<StageDeployment> live) {
-    var memory = plan.memory();
+    var history = plan.history();
     var fallback =
         inputs
             .proven()
             .map(ProvenTemplate::template)
-            .filter(any -> memory.trial() != null && memory.predecessor() == null);
+            .filter(any -> history.trial() != null && history.predecessor() == null);
     var template =
         wanted
             .filter(one -> PodTemplates.versionOf(one).equals(plan.version()))
-            .or(() -> fallback.filter(any -> memory.state() == VersionState.ROLLED_BACK));
+            .or(() -> fallback.filter(any -> history.state() == VersionState.ROLLED_BACK));
     return new PlannedStage(
         inputs.stage(),
         plan,
@@ -336,10 +336,10 @@ public final class PipelinePlanner {
         live,
         inputs
             .predecessor()
-            .filter(name -> name.equals(memory.predecessor()))
+            .filter(name -> name.equals(history.predecessor()))
             .flatMap(name -> reader.deploymentOf(inputs.pipeline(), name)),
         reader
-            .memoryOf(inputs.pipeline(), inputs.stage().name(), clock.instant())
+            .historyOf(inputs.pipeline(), inputs.stage().name(), clock.instant())
             .flatMap(plan::warningAfter));
   }
 }

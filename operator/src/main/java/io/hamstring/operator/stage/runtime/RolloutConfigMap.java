@@ -8,7 +8,7 @@ import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.Mappers;
-import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.stage.VersionState;
 import java.io.UncheckedIOException;
@@ -34,7 +34,7 @@ record RolloutConfigMap(Map<String, String> entries) {
    */
   static final String FALLBACK_HASH = "hamstring.io/fallback-hash";
 
-  private static final String MEMORY = "memory";
+  private static final String HISTORY = "memory";
   private static final String FALLBACK = "fallback";
 
   /** Entry of earlier releases: the version for whose rollout there was no room. */
@@ -53,62 +53,62 @@ record RolloutConfigMap(Map<String, String> entries) {
    */
   static RolloutConfigMap of(StagePlan plan, Optional<PodTemplateSpec> fallback) {
     var entries = new TreeMap<>(plan.forWorkers().entries());
-    var memory = plan.memory();
-    if (!memory.equals(StageMemory.proven(memory.proven()))) {
+    var history = plan.history();
+    if (!history.equals(RolloutHistory.proven(history.proven()))) {
       try {
-        entries.put(MEMORY, JSON.writeValueAsString(memory));
+        entries.put(HISTORY, JSON.writeValueAsString(history));
       } catch (JsonProcessingException impossible) {
         throw new UncheckedIOException("these values can always be written", impossible);
       }
     }
-    Optional.ofNullable(memory.predecessor())
+    Optional.ofNullable(history.predecessor())
         .ifPresent(name -> entries.put(WorkerPodCache.PREDECESSOR, name));
     fallback.ifPresent(template -> entries.put(FALLBACK, PodTemplates.toJson(template)));
     return new RolloutConfigMap(entries);
   }
 
   /**
-   * The stored memory of the stage; empty if nothing is stored.
+   * The stored history of the stage; empty if nothing is stored.
    *
    * @param liveVersion that of the Deployment, or empty
    */
-  Optional<StageMemory> memory(String liveVersion, Instant now) {
+  Optional<RolloutHistory> history(String liveVersion, Instant now) {
     var state = RolloutState.read(entry -> entries.getOrDefault(entry, ""));
     return state.accepted().isEmpty()
         ? Optional.empty()
         : written()
-            .filter(memory -> state.proven().equals(memory.proven()))
+            .filter(history -> state.proven().equals(history.proven()))
             .or(() -> Optional.of(derived(state, liveVersion, now)));
   }
 
   /** Whether a worker of the stage may ever have been ready. */
   boolean hasHadWorkers() {
-    return written().filter(memory -> memory.state() == VersionState.FIRST).isEmpty();
+    return written().filter(history -> history.state() == VersionState.FIRST).isEmpty();
   }
 
-  private Optional<StageMemory> written() {
-    if (!entries.containsKey(MEMORY)) {
+  private Optional<RolloutHistory> written() {
+    if (!entries.containsKey(HISTORY)) {
       return Optional.empty();
     }
     try {
-      return Optional.ofNullable(JSON.readValue(entries.get(MEMORY), StageMemory.class));
+      return Optional.ofNullable(JSON.readValue(entries.get(HISTORY), RolloutHistory.class));
     } catch (JsonProcessingException notOurs) {
       return Optional.empty();
     }
   }
 
   /**
-   * Derives the memory from the entries for the workers. Earlier releases store only those, even in
-   * the middle of a rollout.
+   * Derives the history from the entries for the workers. Earlier releases store only those, even
+   * in the middle of a rollout.
    */
-  private StageMemory derived(RolloutState state, String liveVersion, Instant now) {
-    var memory = StageMemory.proven(state.proven());
+  private RolloutHistory derived(RolloutState state, String liveVersion, Instant now) {
+    var history = RolloutHistory.proven(state.proven());
     if (entries.containsKey(STOP_FIRST)) {
-      memory = memory.with(new StageMemory.Room(entries.get(STOP_FIRST), false, now));
+      history = history.with(new RolloutHistory.Room(entries.get(STOP_FIRST), false, now));
     }
     return state.accepts(liveVersion)
-        ? memory
-        : memory.in(VersionState.ON_TRIAL, StageMemory.Trial.of(liveVersion, state.baseline()));
+        ? history
+        : history.in(VersionState.ON_TRIAL, RolloutHistory.Trial.of(liveVersion, state.baseline()));
   }
 
   Optional<String> fallbackHash() {

@@ -15,7 +15,7 @@ import io.hamstring.operator.spec.SecretContent;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import io.hamstring.operator.spec.SecretResolver;
 import io.hamstring.operator.spec.SpecResolver;
-import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.VersionState;
 import java.io.IOException;
 import java.time.Instant;
@@ -85,7 +85,7 @@ class ReleasedObjectsTest {
 
   @Test
   void failureIsRemembered() {
-    var memory = configMap().memory(failed, Instant.EPOCH).orElseThrow();
+    var memory = configMap().history(failed, Instant.EPOCH).orElseThrow();
 
     assertThat(memory.state()).isEqualTo(VersionState.FAILED);
     assertThat(memory.proven()).isEqualTo(proven);
@@ -95,9 +95,9 @@ class ReleasedObjectsTest {
     assertThat(memory.outputs()).as("an unknown share of outputs").isNull();
     assertThat(memory.failures())
         .containsExactly(
-            new StageMemory.Failure(
+            new RolloutHistory.Failure(
                 failed,
-                StageMemory.Failure.Kind.RECORDS,
+                RolloutHistory.Failure.Kind.RECORDS,
                 "the setting stage.concurrency",
                 "the new worker p-a-new fails: HTTP 500"));
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param outputs null if nothing is known about them
  * @param previous the version that was proven before the current one, or null
  */
-public record StageMemory(
+public record RolloutHistory(
     VersionState state,
     String proven,
     Trial trial,
@@ -35,7 +35,7 @@ public record StageMemory(
   private static final int MAX_FAILURES = 3;
 
   /** Rejects inconsistent values, so that a damaged ConfigMap entry is not used. */
-  public StageMemory {
+  public RolloutHistory {
     Objects.requireNonNull(state, "state");
     if ((trial == null) != (state == VersionState.FIRST || state == VersionState.PROVEN)) {
       throw new IllegalArgumentException("the trial does not fit the state " + state);
@@ -151,20 +151,20 @@ public record StageMemory(
    */
   public record Room(String version, boolean isRequested, Instant since) {}
 
-  /** The memory of a stage whose version needs no further proof. */
-  public static StageMemory proven(String version) {
-    return new StageMemory(
+  /** The history of a stage whose version needs no further proof. */
+  public static RolloutHistory proven(String version) {
+    return new RolloutHistory(
         VersionState.PROVEN, version, null, List.of(), null, null, null, null, null);
   }
 
-  /** The memory of a stage that has never had a ready worker. */
-  static StageMemory first(String version) {
+  /** The history of a stage that has never had a ready worker. */
+  static RolloutHistory first(String version) {
     return proven(version).in(VersionState.FIRST, null);
   }
 
-  /** The memory of a stage that takes over from one with another name. */
-  static StageMemory succeeding(LiveStage.Predecessor other) {
-    return new StageMemory(
+  /** The history of a stage that takes over from one with another name. */
+  static RolloutHistory succeeding(LiveStage.Predecessor other) {
+    return new RolloutHistory(
         VersionState.PROVEN,
         other.version(),
         null,
@@ -197,21 +197,21 @@ public record StageMemory(
   }
 
   /** The same in another state; {@code nextTrial} may be null. */
-  public StageMemory in(VersionState next, Trial nextTrial) {
-    return new StageMemory(
+  public RolloutHistory in(VersionState next, Trial nextTrial) {
+    return new RolloutHistory(
         next, proven, nextTrial, failures, room, predecessor, recordsPerFailure, outputs, previous);
   }
 
   /** The same with another rollout that stops an old worker first, or with none. */
-  public StageMemory with(Room other) {
-    return new StageMemory(
+  public RolloutHistory with(Room other) {
+    return new RolloutHistory(
         state, proven, trial, failures, other, predecessor, recordsPerFailure, outputs, previous);
   }
 
-  StageMemory with(Failure failure) {
+  RolloutHistory with(Failure failure) {
     var all =
         Stream.concat(Stream.of(failure), withoutFailureOf(failure.version()).failures.stream());
-    return new StageMemory(
+    return new RolloutHistory(
         state,
         proven,
         trial,
@@ -223,30 +223,30 @@ public record StageMemory(
         previous);
   }
 
-  StageMemory withoutFailureOf(String version) {
+  RolloutHistory withoutFailureOf(String version) {
     var others = failures.stream().filter(one -> !one.version().equals(version)).toList();
-    return new StageMemory(
+    return new RolloutHistory(
         state, proven, trial, others, room, predecessor, recordsPerFailure, outputs, previous);
   }
 
-  StageMemory withRecordsPerFailure(Long other) {
-    return new StageMemory(
+  RolloutHistory withRecordsPerFailure(Long other) {
+    return new RolloutHistory(
         state, proven, trial, failures, room, predecessor, other, outputs, previous);
   }
 
-  StageMemory withOutputs(OutputHistory other) {
-    return new StageMemory(
+  RolloutHistory withOutputs(OutputHistory other) {
+    return new RolloutHistory(
         state, proven, trial, failures, room, predecessor, recordsPerFailure, other, previous);
   }
 
   /**
-   * The memory with this version as the proven one. Of the former proven version, it keeps only the
-   * hash, the failure rate, until new records change that, and whether it had outputs.
+   * The history with this version as the proven one. Of the former proven version, it keeps only
+   * the hash, the failure rate, until new records change that, and whether it had outputs.
    */
-  StageMemory withProofOf(String version) {
+  RolloutHistory withProofOf(String version) {
     var others = withoutFailureOf(version).failures;
     var fresh = trial == null ? null : Trial.of(trial.version(), Baseline.NONE);
-    return new StageMemory(
+    return new RolloutHistory(
         state,
         version,
         fresh,

@@ -1,8 +1,8 @@
 package io.hamstring.operator.stage;
 
-import io.hamstring.operator.stage.StageMemory.Failure;
-import io.hamstring.operator.stage.StageMemory.Room;
-import io.hamstring.operator.stage.StageMemory.Trial;
+import io.hamstring.operator.stage.RolloutHistory.Failure;
+import io.hamstring.operator.stage.RolloutHistory.Room;
+import io.hamstring.operator.stage.RolloutHistory.Trial;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
@@ -12,22 +12,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds to the memory of a stage what its pods and workers show now. Repeating it changes nothing.
+ * Adds to the history of a stage what its pods and workers show now. Repeating it changes nothing.
  */
-final class MemoryUpdate {
+final class HistoryUpdate {
 
-  private MemoryUpdate() {}
+  private HistoryUpdate() {}
 
   /**
-   * The memory of a stage for which none is stored. A version that runs already counts as proven.
+   * The history of a stage for which none is stored. A version that runs already counts as proven.
    */
-  static StageMemory initial(StageRequest request, LiveStage live) {
+  static RolloutHistory initial(StageRequest request, LiveStage live) {
     if (live.deployment().isPresent()) {
-      return StageMemory.proven(runningVersion(live));
+      return RolloutHistory.proven(runningVersion(live));
     }
     return live.predecessor()
-        .map(StageMemory::succeeding)
-        .orElseGet(() -> StageMemory.first(request.version()));
+        .map(RolloutHistory::succeeding)
+        .orElseGet(() -> RolloutHistory.first(request.version()));
   }
 
   private static String runningVersion(LiveStage live) {
@@ -43,7 +43,7 @@ final class MemoryUpdate {
 
   static PlanningContext apply(PlanningContext before) {
     var context = before.with(withUsualWork(withProof(before), before.live()));
-    var trial = context.memory().trial();
+    var trial = context.history().trial();
     var isTried = trial != null && trial.version().equals(context.wanted());
     if (isTried) {
       context = context.with(withTrial(context));
@@ -56,45 +56,45 @@ final class MemoryUpdate {
     return context.with(withRecordFailures(context));
   }
 
-  private static StageMemory withRecordFailures(PlanningContext context) {
-    var memory = context.memory();
-    var trial = memory.trial();
-    return memory.in(memory.state(), trial.with(trial.recordFailures().update(context)));
+  private static RolloutHistory withRecordFailures(PlanningContext context) {
+    var history = context.history();
+    var trial = history.trial();
+    return history.in(history.state(), trial.with(trial.recordFailures().update(context)));
   }
 
-  private static StageMemory withProof(PlanningContext context) {
-    var memory = context.memory();
+  private static RolloutHistory withProof(PlanningContext context) {
+    var history = context.history();
     var live = context.live();
-    if (memory.state() == VersionState.FIRST) {
-      return memory.withProofOf(live.hasReadyPods() ? runningVersion(live) : context.wanted());
+    if (history.state() == VersionState.FIRST) {
+      return history.withProofOf(live.hasReadyPods() ? runningVersion(live) : context.wanted());
     }
     // The Deployment's version may prove itself just while the next one is applied.
     for (var version : List.of(context.wanted(), live.version())) {
-      if (version.equals(memory.proven())) {
-        return memory;
+      if (version.equals(history.proven())) {
+        return history;
       }
       if (context.request().annotations().trusts(version) && version.equals(context.wanted())
-          || !memory.hasFinalFailureOf(version)
+          || !history.hasFinalFailureOf(version)
               && new WorkerEvidence(live, version).hasProof(context.now())) {
-        return memory.withProofOf(version);
+        return history.withProofOf(version);
       }
     }
-    return memory;
+    return history;
   }
 
-  private static StageMemory withUsualWork(StageMemory memory, LiveStage live) {
-    var proven = new WorkerEvidence(live, memory.proven());
-    return memory
-        .withRecordsPerFailure(proven.failureRateAfter(memory.recordsPerFailure()))
-        .withOutputs(proven.outputsAfter(memory.outputs()));
+  private static RolloutHistory withUsualWork(RolloutHistory history, LiveStage live) {
+    var proven = new WorkerEvidence(live, history.proven());
+    return history
+        .withRecordsPerFailure(proven.failureRateAfter(history.recordsPerFailure()))
+        .withOutputs(proven.outputsAfter(history.outputs()));
   }
 
-  private static StageMemory withTrial(PlanningContext context) {
-    var memory = context.memory();
-    var trial = memory.trial();
-    var proven = new WorkerEvidence(context.live(), memory.proven());
-    return memory.in(
-        memory.state(),
+  private static RolloutHistory withTrial(PlanningContext context) {
+    var history = context.history();
+    var trial = history.trial();
+    var proven = new WorkerEvidence(context.live(), history.proven());
+    return history.in(
+        history.state(),
         new Trial(
             trial.version(),
             trial.hasStarted() || context.live().readyPodsOf(trial.version()) > 0,
@@ -119,8 +119,8 @@ final class MemoryUpdate {
    */
   private static Instant brokenSince(PlanningContext context) {
     var live = context.live();
-    var proven = context.memory().proven();
-    var since = context.memory().trial().brokenSince();
+    var proven = context.history().proven();
+    var since = context.history().trial().brokenSince();
     var isBroken =
         live.readyPodsOf(proven) == 0
             && live.podsOf(proven)
@@ -142,35 +142,35 @@ final class MemoryUpdate {
         : problem.isOnlyWaiting();
   }
 
-  private static StageMemory withRoom(PlanningContext context) {
-    var memory = context.memory();
+  private static RolloutHistory withRoom(PlanningContext context) {
+    var history = context.history();
     var wanted = context.wanted();
-    if (!context.isReplacingFor(wanted) && memory.trial() == null
+    if (!context.isReplacingFor(wanted) && history.trial() == null
         || StopFirstRule.of(context) == StopFirstRule.MayStop.NONE) {
-      return memory.with((Room) null);
+      return history.with((Room) null);
     }
     if (context.hasMadeRoom()) {
-      return memory;
+      return history;
     }
     var hadNoRoom = context.failure().filter(one -> one.kind() == Failure.Kind.NO_ROOM).isPresent();
-    return (hadNoRoom ? memory.withoutFailureOf(wanted) : memory)
+    return (hadNoRoom ? history.withoutFailureOf(wanted) : history)
         .with(new Room(wanted, context.request().stopsFirst(), context.now()));
   }
 
-  private static StageMemory withFailure(PlanningContext context) {
-    var memory = context.memory();
+  private static RolloutHistory withFailure(PlanningContext context) {
+    var history = context.history();
     var known = context.failure();
     var current = currentFailure(context);
     var isAtRecords = known.filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
     if (current.filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent()) {
-      return memory.with(current.get());
+      return history.with(current.get());
     }
     if (isAtRecords) {
-      return memory;
+      return history;
     }
     return context.live().readyPodsOf(context.wanted()) > 0
-        ? memory.withoutFailureOf(context.wanted())
-        : current.map(memory::with).orElse(memory);
+        ? history.withoutFailureOf(context.wanted())
+        : current.map(history::with).orElse(history);
   }
 
   /**
@@ -184,7 +184,7 @@ final class MemoryUpdate {
       return Optional.empty();
     }
     var change = live.deployment().orElseThrow().change();
-    var hasStarted = context.memory().trial().hasStarted();
+    var hasStarted = context.history().trial().hasStarted();
     var ofWorker =
         new WorkerEvidence(live, version)
             .failure()
