@@ -40,8 +40,6 @@ public record PipelineConditions(
       ProblemReason.USED_BY_ANOTHER_PIPELINE.id();
 
   /** Until a rollout has ended, the pipeline is not ready, but that is no problem. */
-  private static final String ROLLOUT_IN_PROGRESS = "RolloutInProgress";
-
   private static final int MAX_NAMED_STAGES = 10;
 
   public static PipelineConditions notObserved() {
@@ -75,7 +73,7 @@ public record PipelineConditions(
       symptoms.putAll(active.getOrDefault(stage, Map.of()));
       stages.put(stage, symptoms);
     }
-    var ready = conditions.get(SummaryConditions.READY);
+    var ready = conditions.get(SummaryNames.READY);
     var wasReady = ready != null && ready.observed().status() == ConditionStatus.TRUE;
     return new PipelineConditions(stages, conditions, wasReady ? generation : 0);
   }
@@ -213,7 +211,7 @@ public record PipelineConditions(
     }
     if (!look.specProblems().isEmpty()) {
       return ObservedCondition.unknown(
-          SummaryConditions.SPEC_INVALID,
+          SummaryNames.SPEC_INVALID,
           "the spec is invalid, so the operator does not know what to observe");
     }
     if (look.reconcileBlocker().kind() == ReconcileBlocker.Kind.CONFLICT) {
@@ -250,9 +248,9 @@ public record PipelineConditions(
 
   /** The reason of {@code Progressing} if a rollout has failed, which explains other symptoms. */
   public Optional<String> failedRollout() {
-    return Optional.ofNullable(conditions.get(SummaryConditions.PROGRESSING))
+    return Optional.ofNullable(conditions.get(SummaryNames.PROGRESSING))
         .map(progressing -> progressing.observed().reason())
-        .filter(SummaryConditions.ROLLOUT_FAILED::equals);
+        .filter(SummaryNames.ROLLOUT_FAILED::equals);
   }
 
   /**
@@ -260,12 +258,11 @@ public record PipelineConditions(
    * well.
    */
   public Optional<String> notableReason() {
-    return Stream.of(
-            SummaryConditions.READY, SummaryConditions.HEALTHY, SummaryConditions.PROGRESSING)
+    return Stream.of(SummaryNames.READY, SummaryNames.HEALTHY, SummaryNames.PROGRESSING)
         .filter(conditions::containsKey)
         .filter(type -> SummaryConditions.isNotable(type, conditions.get(type).observed()))
         .map(type -> conditions.get(type).observed().reason())
-        .filter(reason -> !reason.equals(ROLLOUT_IN_PROGRESS))
+        .filter(reason -> !reason.equals(SummaryNames.ROLLOUT_IN_PROGRESS))
         .findFirst();
   }
 }

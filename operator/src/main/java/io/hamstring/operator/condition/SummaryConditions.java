@@ -1,5 +1,17 @@
 package io.hamstring.operator.condition;
 
+import static io.hamstring.operator.condition.SummaryNames.DRAINING;
+import static io.hamstring.operator.condition.SummaryNames.HEALTHY;
+import static io.hamstring.operator.condition.SummaryNames.PAUSED;
+import static io.hamstring.operator.condition.SummaryNames.PROGRESSING;
+import static io.hamstring.operator.condition.SummaryNames.READY;
+import static io.hamstring.operator.condition.SummaryNames.REPLAYING;
+import static io.hamstring.operator.condition.SummaryNames.ROLLOUT_FAILED;
+import static io.hamstring.operator.condition.SummaryNames.ROLLOUT_IN_PROGRESS;
+import static io.hamstring.operator.condition.SummaryNames.SETTLED;
+import static io.hamstring.operator.condition.SummaryNames.SPEC_INVALID;
+import static io.hamstring.operator.condition.SummaryNames.SPEC_VALID;
+import static io.hamstring.operator.condition.SummaryNames.STALLED;
 import static io.hamstring.operator.symptom.ConditionStatus.FALSE;
 import static io.hamstring.operator.symptom.ConditionStatus.TRUE;
 import static io.hamstring.operator.symptom.ConditionStatus.UNKNOWN;
@@ -22,7 +34,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Computes the conditions that summarize a pipeline. For {@link #STALLED}, {@code True} is bad; for
+ * Computes the conditions that summarize a pipeline. For {@code Stalled}, {@code True} is bad; for
  * the others, it is good.
  *
  * <p>Only symptoms that stop a stage change {@code Ready}, and a suspended pipeline is ready,
@@ -34,23 +46,13 @@ record SummaryConditions(
     Map<SymptomType, ReportedCondition> symptoms,
     boolean isRolledOut) {
 
-  static final String READY = "Ready";
-  static final String HEALTHY = "Healthy";
-  static final String PROGRESSING = "Progressing";
-  static final String STALLED = "Stalled";
-  static final String SPEC_VALID = "SpecValid";
-
-  static final String SPEC_INVALID = "SpecInvalid";
-  static final String ROLLOUT_FAILED = "RolloutFailed";
   private static final String APPLY_FAILED = "ApplyFailed";
-  private static final String PAUSED = "Paused";
-  private static final String DRAINING = "Draining";
 
-  /** Reasons of {@link #PROGRESSING} that last until a person changes something. */
+  /** Reasons of {@code Progressing} that last until a person changes something. */
   private static final Set<String> PERMANENT =
       Set.of(SPEC_INVALID, APPLY_FAILED, ROLLOUT_FAILED, SymptomType.IDENTITY_CONFLICT.id());
 
-  /** Reasons of {@link #PROGRESSING} that users must see although all is well. */
+  /** Reasons of {@code Progressing} that users must see although all is well. */
   private static final Set<String> NOTABLE = Set.of(PAUSED, DRAINING);
 
   /**
@@ -123,7 +125,7 @@ record SummaryConditions(
     }
     var replaying = describe(workers -> workers.phase() == StagePhase.STOPPED_FOR_REPLAY);
     if (!replaying.isEmpty()) {
-      return ObservedCondition.of(TRUE, "Replaying", replaying);
+      return ObservedCondition.of(TRUE, REPLAYING, replaying);
     }
     var draining = describe(workers -> workers.phase() == StagePhase.DRAINING);
     if (!draining.isEmpty()) {
@@ -131,17 +133,17 @@ record SummaryConditions(
     }
     var changing = describe(workers -> isRolledOut ? !workers.isSettled() : !workers.isComplete());
     if (changing.isEmpty()) {
-      return ObservedCondition.of(FALSE, "Settled", "all workers run the current spec");
+      return ObservedCondition.of(FALSE, SETTLED, "all workers run the current spec");
     }
     var isHalted =
         look.workers().stream().anyMatch(stage -> stage.phase() == StagePhase.ROLLOUT_HALTED);
-    return ObservedCondition.of(TRUE, isHalted ? "RolloutHalted" : "RolloutInProgress", changing);
+    return ObservedCondition.of(TRUE, isHalted ? "RolloutHalted" : ROLLOUT_IN_PROGRESS, changing);
   }
 
   private static ObservedCondition applyPending(ConditionStatus status) {
     return ObservedCondition.of(
         status,
-        "RolloutInProgress",
+        ROLLOUT_IN_PROGRESS,
         "not all objects of the current spec are applied yet; the operator will retry");
   }
 
@@ -206,7 +208,7 @@ record SummaryConditions(
       var failures = describe(workers -> workers.phase() == StagePhase.ROLLOUT_FAILED);
       return failures.isEmpty()
           ? ObservedCondition.of(
-              FALSE, "RolloutInProgress", "not all workers run the current spec yet: " + incomplete)
+              FALSE, ROLLOUT_IN_PROGRESS, "not all workers run the current spec yet: " + incomplete)
           : ObservedCondition.of(FALSE, ROLLOUT_FAILED, failures);
     }
     for (var type : symptomsWith(TRUE)) {

@@ -12,6 +12,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.operator.condition.SummaryNames;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
 import io.hamstring.operator.kafka.PartitionIncrease;
@@ -47,7 +48,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
   private static final String TOPIC_EVENTS = "Events about topics";
 
   /** Other conditions already have an Event for what these two summarize. */
-  private static final Set<String> SUMMARIES = Set.of("Healthy", "Stalled");
+  private static final Set<String> SUMMARIES = Set.of(SummaryNames.HEALTHY, SummaryNames.STALLED);
 
   /**
    * Records each condition whose status changed. Conditions that start healthy have no Event.
@@ -125,7 +126,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       return isBad(is);
     }
     // After a rollout without traffic, the condition is False already when the version fails.
-    if (is.type.equals("Progressing") && is.reason.equals("RolloutFailed")) {
+    if (is.type.equals(SummaryNames.PROGRESSING) && is.reason.equals(SummaryNames.ROLLOUT_FAILED)) {
       return !is.reason.equals(was.reason);
     }
     // Symptoms become unknown and known again whenever information is missing for a while.
@@ -143,10 +144,11 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
       PipelineCondition condition, HamstringPipelineStatus status) {
     var conditions = new StatusConditions(status);
     var workersNotReady = SymptomType.WORKERS_NOT_READY.id();
-    return condition.type.equals("Ready")
-        && List.of("RolloutInProgress", workersNotReady).contains(condition.reason)
-        && conditions.isTrue("Progressing")
-        && (condition.reason.equals("RolloutInProgress") || !conditions.isTrue(workersNotReady));
+    return condition.type.equals(SummaryNames.READY)
+        && List.of(SummaryNames.ROLLOUT_IN_PROGRESS, workersNotReady).contains(condition.reason)
+        && conditions.isTrue(SummaryNames.PROGRESSING)
+        && (condition.reason.equals(SummaryNames.ROLLOUT_IN_PROGRESS)
+            || !conditions.isTrue(workersNotReady));
   }
 
   /** {@code Stalled} has no Events of its own; it repeats the reason of {@code Progressing}. */
@@ -154,7 +156,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
     return status.conditions.stream()
         .anyMatch(
             one ->
-                one.type.equals("Stalled")
+                one.type.equals(SummaryNames.STALLED)
                     && one.status.equals(ConditionStatus.TRUE.text())
                     && one.reason.equals(cause.reason));
   }
@@ -162,7 +164,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
   private static boolean isBad(PipelineCondition condition) {
     var isSymptom = SymptomType.ofId(condition.type).isPresent();
     var bad = isSymptom ? ConditionStatus.TRUE : ConditionStatus.FALSE;
-    return condition.status.equals(bad.text()) && !condition.type.equals("Progressing");
+    return condition.status.equals(bad.text()) && !condition.type.equals(SummaryNames.PROGRESSING);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.hamstring.operator.status;
 
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.operator.condition.SummaryNames;
 import io.hamstring.operator.stage.VersionState;
 import java.util.List;
 import java.util.Objects;
@@ -37,12 +38,13 @@ public enum RolloutSummary {
   /** Summarizes a status, which may be null. Empty if the operator has reported no versions. */
   public static Optional<RolloutSummary> of(HamstringPipelineStatus status) {
     var conditions = new StatusConditions(status);
-    var progress = conditions.reason("Progressing");
-    if (progress.equals("Paused")) {
+    var progress = conditions.reason(SummaryNames.PROGRESSING);
+    if (progress.equals(SummaryNames.PAUSED)) {
       return Optional.of(PAUSED);
     }
-    if (progress.equals("SpecInvalid")
-        || conditions.isTrue("Stalled") && !progress.equals("RolloutFailed")) {
+    if (progress.equals(SummaryNames.SPEC_INVALID)
+        || conditions.isTrue(SummaryNames.STALLED)
+            && !progress.equals(SummaryNames.ROLLOUT_FAILED)) {
       return Optional.of(BLOCKED);
     }
     var states = versionStates(status);
@@ -52,7 +54,7 @@ public enum RolloutSummary {
     if (states.contains(VersionState.ROLLED_BACK.id())) {
       return Optional.of(ROLLED_BACK);
     }
-    if (progress.equals("RolloutFailed")) {
+    if (progress.equals(SummaryNames.ROLLOUT_FAILED)) {
       return Optional.of(FAILED);
     }
     return states.isEmpty() ? Optional.empty() : Optional.of(withoutFailure(progress, states));
@@ -61,9 +63,12 @@ public enum RolloutSummary {
   private static RolloutSummary withoutFailure(String progress, List<String> states) {
     var unproven = states.stream().filter(id -> !id.equals(VersionState.PROVEN.id())).toList();
     if (unproven.isEmpty()) {
-      return List.of("Settled", "Draining", "Replaying").contains(progress) ? PROVEN : ROLLING_OUT;
+      return List.of(SummaryNames.SETTLED, SummaryNames.DRAINING, SummaryNames.REPLAYING)
+              .contains(progress)
+          ? PROVEN
+          : ROLLING_OUT;
     }
-    if (progress.equals("Settled")) {
+    if (progress.equals(SummaryNames.SETTLED)) {
       return UNTESTED;
     }
     return unproven.stream().allMatch(VersionState.QUEUED.id()::equals) ? QUEUED : ROLLING_OUT;

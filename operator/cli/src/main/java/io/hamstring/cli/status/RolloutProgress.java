@@ -3,6 +3,7 @@ package io.hamstring.cli.status;
 import static java.util.Objects.requireNonNullElse;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.operator.condition.SummaryNames;
 import io.hamstring.operator.stage.VersionState;
 import io.hamstring.operator.status.RolloutSummary;
 import io.hamstring.operator.status.StatusConditions;
@@ -45,9 +46,9 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
           "Pending",
           "the operator has not observed the latest spec; if this persists, check that the operator is running and watches this namespace");
     }
-    var message = conditions.message("Progressing");
+    var message = conditions.message(SummaryNames.PROGRESSING);
     if (summary == null) {
-      return conditions.isTrue("Ready") && pipeline.getStatus().operatorVersion == null
+      return conditions.isTrue(SummaryNames.READY) && pipeline.getStatus().operatorVersion == null
           ? new RolloutProgress(
               Outcome.UNKNOWN,
               true,
@@ -60,7 +61,7 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
       case PAUSED -> new RolloutProgress(Outcome.UNFINISHED, true, state, message);
       // A missing Secret does not stall the pipeline during its grace period.
       case BLOCKED ->
-          conditions.isTrue("Stalled")
+          conditions.isTrue(SummaryNames.STALLED)
               ? new RolloutProgress(Outcome.FAILED, true, state, message)
               : unfinished(state, message);
       case FAILED, ROLLED_BACK ->
@@ -68,12 +69,12 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
               Outcome.FAILED,
               true,
               state,
-              conditions.isTrue("Stalled") ? message : describeUnproven(pipeline));
+              conditions.isTrue(SummaryNames.STALLED) ? message : describeUnproven(pipeline));
       case QUEUED, ROLLING_OUT -> unfinished(state, message);
       case UNTESTED, PROVEN ->
-          conditions.isTrue("Ready")
+          conditions.isTrue(SummaryNames.READY)
               ? deployed(pipeline, summary)
-              : unfinished("NotReady", conditions.message("Ready"));
+              : unfinished("NotReady", conditions.message(SummaryNames.READY));
     };
   }
 

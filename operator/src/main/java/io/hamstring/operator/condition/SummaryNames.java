@@ -1,0 +1,22 @@
+package io.hamstring.operator.condition;
+
+/** The types of the conditions that summarize a pipeline, and the reasons that others read. */
+public final class SummaryNames {
+
+  public static final String READY = "Ready";
+  public static final String HEALTHY = "Healthy";
+  public static final String PROGRESSING = "Progressing";
+  public static final String STALLED = "Stalled";
+  public static final String SPEC_VALID = "SpecValid";
+
+  // Reasons of Progressing. The other summary conditions repeat some of them.
+  public static final String SETTLED = "Settled";
+  public static final String ROLLOUT_IN_PROGRESS = "RolloutInProgress";
+  public static final String ROLLOUT_FAILED = "RolloutFailed";
+  public static final String SPEC_INVALID = "SpecInvalid";
+  public static final String PAUSED = "Paused";
+  public static final String DRAINING = "Draining";
+  public static final String REPLAYING = "Replaying";
+
+  private SummaryNames() {}
+}
