@@ -161,8 +161,8 @@ final class WorkerPodReader {
             .or(() -> Timestamps.parse(metadata.getCreationTimestamp()))
             .orElse(Instant.EPOCH);
     var slow = "pod %s has not started; kubectl describe pod -n %s %s shows what it is waiting for";
-    return failureReasonOf(pod)
-        .map(reason -> new StartProblem(kindOfProblem(pod), reason, since))
+    return causeOf(pod)
+        .map(cause -> cause.asProblemOf(pod, since))
         .or(
             () ->
                 Optional.of(
@@ -221,15 +221,35 @@ final class WorkerPodReader {
 
   /** Why a pod is not ready, and what to do about it. */
   static Optional<String> failureReasonOf(Pod pod) {
+    return causeOf(pod).map(cause -> cause.asProblemOf(pod, Instant.EPOCH).reasonWithAdvice());
+  }
+
+  /** The text of a {@link StartProblem}. */
+  private record Cause(String reason, String specAdvice) {
+
+    Cause(String reason) {
+      this(reason, "");
+    }
+
+    StartProblem asProblemOf(Pod pod, Instant since) {
+      return new StartProblem(kindOfProblem(pod), reason, specAdvice, since);
+    }
+
+    Cause in(String where) {
+      return new Cause(where + " " + reason, specAdvice);
+    }
+  }
+
+  private static Optional<Cause> causeOf(Pod pod) {
     var name = pod.getMetadata().getName();
     return unreadyContainers(pod)
         .filter(container -> !hasBeenReady(pod, container))
-        .flatMap(container -> failureReasonOf(pod, container).stream())
+        .flatMap(container -> causeOf(pod, container).stream())
         .findFirst()
-        .or(() -> unscheduled(pod).map(reason -> "pod " + name + " " + reason));
+        .or(() -> unscheduled(pod).map(reason -> new Cause(reason).in("pod " + name)));
   }
 
-  private static Optional<String> failureReasonOf(Pod pod, ContainerStatus container) {
+  private static Optional<Cause> causeOf(Pod pod, ContainerStatus container) {
     var where = "container " + container.getName() + " of pod " + pod.getMetadata().getName();
     var end = ContainerEnds.lastOf(container).filter(ended -> !NORMAL_ENDS.contains(code(ended)));
     var waiting =
@@ -238,14 +258,13 @@ final class WorkerPodReader {
     if (waiting.isPresent() && !waiting.get().getReason().equals("CrashLoopBackOff")) {
       var message = waiting.get().getMessage();
       return Optional.of(
-          where
-              + " cannot start: "
+          new Cause(where + " cannot start: "
               + waiting.get().getReason()
               + (message == null || message.isBlank() ? "" : ": " + message.strip())
-              + StartProblem.CREATE_OR_FIX_SPEC);
+              , "create what is missing, or correct the spec"));
     }
-    return end.map(ended -> where + " " + described(pod, container.getName(), ended))
-        .or(() -> waiting.map(state -> where + " exits repeatedly"));
+    return end.map(ended -> described(pod, container.getName(), ended).in(where))
+        .or(() -> waiting.map(state -> new Cause("exits repeatedly").in(where)));
   }
 
   /** The kubelet shows a container's previous end for as long as the pod exists. */
@@ -268,33 +287,33 @@ final class WorkerPodReader {
     return Optional.ofNullable(end.getExitCode()).orElse(0);
   }
 
-  private static String described(Pod pod, String container, ContainerStateTerminated end) {
+  private static Cause described(Pod pod, String container, ContainerStateTerminated end) {
     if (ContainerEnds.OOM_KILLED.equals(end.getReason())) {
       boolean isSidecar = ContainerEnds.isSidecar(pod, container);
-      return "exceeded its memory limit; increase "
+      return new Cause("exceeded its memory limit; increase "
           + (isSidecar || ContainerEnds.isWorker(container)
               ? ContainerEnd.memoryField(isSidecar)
-              : "resources.limits.memory of that container");
+              : "resources.limits.memory of that container"));
     }
     if (code(end) == ContainerEnds.HEAP_FULL && container.equals(WorkerPodConstants.CONTAINER)) {
-      return "exited because its heap was full; increase template.resources.limits.memory";
+      return new Cause("exited because its heap was full; increase template.resources.limits.memory");
     }
     var problem = TerminationMessage.problemIn(end.getMessage()).map(text -> ": " + text);
-    return "terminated with exit code "
-        + code(end)
-        + problem.orElse("")
-        + (code(end) == INVALID_SETTINGS && problem.isPresent()
-            ? remedyFor(problem.get())
-            : "; kubectl logs -n %s %s -c %s --previous shows more"
-                .formatted(
-                    pod.getMetadata().getNamespace(), pod.getMetadata().getName(), container));
+    var reason = "terminated with exit code " + code(end) + problem.orElse("");
+    if (code(end) == INVALID_SETTINGS && problem.isPresent()) {
+      return withRemedy(reason, problem.get());
+    }
+    var metadata = pod.getMetadata();
+    return new Cause(
+        "%s; kubectl logs -n %s %s -c %s --previous shows more"
+            .formatted(reason, metadata.getNamespace(), metadata.getName(), container));
   }
 
-  private static String remedyFor(String invalidSetting) {
+  private static Cause withRemedy(String reason, String invalidSetting) {
     return switch (ReportClassifier.startFailure(invalidSetting)) {
-      case MISSING_LIBRARY -> "; add the stage's libraries to the worker's image";
-      case MISSING_CLASS -> "; correct the name, or add the class to the worker's image";
-      case INVALID_SETTING -> StartProblem.FIX_SPEC;
+      case MISSING_LIBRARY -> new Cause(reason + "; add the stage's libraries to the worker's image");
+      case MISSING_CLASS -> new Cause(reason + "; correct the name, or add the class to the worker's image");
+      case INVALID_SETTING -> new Cause(reason, "correct the spec");
     };
   }
 

@@ -20,7 +20,7 @@ final class RolloutMessages {
     return "%s%s. The rollout changed %s. For now, %s%s"
         .formatted(
             needsRoom ? "the rollout needs capacity for one more pod: " : "",
-            StartProblem.withoutSpecAdvice(failure.reason()),
+            failure.reason(),
             failure.change(),
             outcome(context),
             needsRoom ? "; " + makeRoom(context) : wayOut(context, failure));
@@ -141,7 +141,7 @@ final class RolloutMessages {
             context
                 .returnProblems()
                 .findFirst()
-                .map(problem -> " (" + StartProblem.withoutSpecAdvice(problem.reason()) + ")")
+                .map(problem -> " (" + problem.reason() + ")")
                 .orElse(""),
             context.returnsBesideWorkers()
                 ? "the new workers continue where they can"
@@ -157,9 +157,7 @@ final class RolloutMessages {
 
   private static String reasonOf(PlanningContext context, StartProblem problem) {
     var trial = context.history().trial();
-    return trial != null && trial.isSpecUnchanged()
-        ? StartProblem.withoutSpecAdvice(problem.reason())
-        : problem.reason();
+    return trial != null && trial.isSpecUnchanged() ? problem.reason() : problem.reasonWithAdvice();
   }
 
   static String withoutOutput(String version) {

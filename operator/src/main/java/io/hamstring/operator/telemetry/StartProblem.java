@@ -1,22 +1,23 @@
 package io.hamstring.operator.telemetry;
 
 import java.time.Instant;
-import java.util.stream.Stream;
 
-/** Why a pod does not run, or why Kubernetes cannot create it. */
-public record StartProblem(Kind kind, String reason, Instant since) {
+/**
+ * Why a pod does not run, or why Kubernetes cannot create it.
+ *
+ * @param specAdvice generic advice to correct the spec, or empty. It is wrong for a rollout that no
+ *     edit has caused.
+ */
+public record StartProblem(Kind kind, String reason, String specAdvice, Instant since) {
 
-  public static final String FIX_SPEC = "; correct the spec";
+  /** A problem without advice about the spec. */
+  public StartProblem(Kind kind, String reason, Instant since) {
+    this(kind, reason, "", since);
+  }
 
-  public static final String CREATE_OR_FIX_SPEC = "; create what is missing, or correct the spec";
-
-  /** A reason without its generic advice, which is wrong for a rollout that no edit has caused. */
-  public static String withoutSpecAdvice(String reason) {
-    return Stream.of(FIX_SPEC, CREATE_OR_FIX_SPEC)
-        .filter(reason::endsWith)
-        .map(advice -> reason.substring(0, reason.length() - advice.length()))
-        .findFirst()
-        .orElse(reason);
+  /** The reason, followed by the advice if there is any. */
+  public String reasonWithAdvice() {
+    return specAdvice.isEmpty() ? reason : reason + "; " + specAdvice;
   }
 
   /** Whether the pod only waits for a node, for room or for its image. */

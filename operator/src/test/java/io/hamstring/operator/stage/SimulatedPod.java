@@ -254,9 +254,7 @@ final class SimulatedPod implements DeploymentModel.Pod {
     if (behaviour == Behaviour.WITHOUT_IMAGE) {
       return Optional.of(
           new StartProblem(
-              StartProblem.Kind.ERROR,
-              "ErrImagePull" + StartProblem.CREATE_OR_FIX_SPEC,
-              scheduledAt));
+              StartProblem.Kind.ERROR, "ErrImagePull", "correct the spec", scheduledAt));
     }
     return behaviour == Behaviour.CRASHING && !now.isBefore(scheduledAt.plusSeconds(25))
         ? Optional.of(new StartProblem(StartProblem.Kind.CRASHING, "exit code 1", scheduledAt))
