@@ -39,6 +39,11 @@ public final class WorkersSymptom {
     if (!hasFailed && (hasProgressed(workers, since) || lacksOnlyNewPods(workers, since))) {
       return SymptomType.WORKERS_NOT_READY.healthy().keepingEarlier();
     }
+    return missing(workers);
+  }
+
+  /** The symptom of a stage that lacks workers, without the grace period for starting pods. */
+  public static ObservedCondition missing(StageWorkerStatus workers) {
     return ObservedCondition.alert(
             switch (workers.phase()) {
               case ROLLOUT_HALTED -> ProblemReason.ROLLOUT_HALTED;

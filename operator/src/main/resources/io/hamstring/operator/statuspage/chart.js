@@ -10,6 +10,11 @@ const MIN_MILLIS = 60_000;
 const MAX_MILLIS = 600_000;
 /** Shorter periods without a commit are normal. */
 const STALL_MILLIS = 20_000;
+const TICK_SECONDS = [10, 30, 60, 120, 300, 600];
+const MAX_TICKS = 8;
+/** The space reserved for the label of a tick and of a takeover, in pixels. */
+const TIME_WIDTH = 72;
+const TAKEOVER_WIDTH = 80;
 
 const STRIPES = h('pattern',
   { id: 'stripes', width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' },
@@ -23,22 +28,26 @@ export function stageChart(stage, takeovers, history, now, width) {
   const rowsTop = TOP + LAG_HEIGHT + 16;
   const bottom = rowsTop + stage.partitions.length * height;
   const stalled = stage.partitions.filter((one) => one.stalledSince && now - one.stalledSince > STALL_MILLIS);
+  const recent = takeovers.filter((one) => one.at > begin);
   const summary = `Lag and partitions of ${stage.name} for ${duration(now - begin)}. Lag now: ${number(stage.lag)}. `
     + (stalled.length ? `${stalled.length} partitions stand still.` : 'No partition stands still.');
   return h('svg', { class: 'chart', width, height: bottom + 22, role: 'img', 'aria-label': summary },
     STRIPES,
-    ticks(begin, now).map((at) => [
+    ticks(begin, now, width - LEFT).map((at) => [
       h('line', { class: 'grid', x1: x(at), x2: x(at), y1: TOP, y2: bottom }),
-      x(at) < width - 18 && h('text', { class: 'tick', x: x(at), y: bottom + 16 }, at % 60_000 ? clock(at) : clock(at).slice(0, 5)),
+      x(at) < width - TIME_WIDTH / 2
+        && h('text', { class: 'tick', x: x(at), y: bottom + 16 }, at % 60_000 ? clock(at) : clock(at).slice(0, 5)),
     ]),
     lagArea(history.samples, x, begin),
     stage.partitions.map((partition, row) =>
       partitionRow(partition, history, now, x, rowsTop + row * height, height, row, rowLabel(partition, stage))),
-    takeovers.filter((one) => one.at > begin).map((one) => takeoverMark(one, stage, x, rowsTop, height, bottom)));
+    recent.map((one) => takeoverMark(one, stage, x, rowsTop, height, bottom)),
+    takeoverLabels(recent, x, width));
 }
 
-function ticks(begin, now) {
-  const step = [10, 30, 60, 120].map((seconds) => seconds * 1000).find((one) => (now - begin) / one <= 8) ?? 120_000;
+function ticks(begin, now, width) {
+  const count = Math.min(MAX_TICKS, width / TIME_WIDTH);
+  const step = TICK_SECONDS.map((seconds) => seconds * 1000).find((one) => (now - begin) / one <= count) ?? MAX_MILLIS;
   const first = Math.ceil(begin / step) * step;
   return Array.from({ length: Math.floor((now - first) / step) + 1 }, (_, i) => first + i * step);
 }
@@ -90,10 +99,9 @@ function partitionRow(partition, history, now, x, y, height, row, label) {
   ];
 }
 
-/** A cross where the worker died, and the time until its partitions had a new one. */
+/** A cross where the worker died. */
 function takeoverMark(takeover, stage, x, rowsTop, height, bottom) {
   const at = x(takeover.at);
-  const isComplete = takeover.partitions.every((moved) => moved.successor);
   const names = stage.partitions.map((one) => `${one.topic}-${one.number}`);
   const rows = takeover.partitions.map((moved) => names.indexOf(moved.partition));
   return [
@@ -101,7 +109,20 @@ function takeoverMark(takeover, stage, x, rowsTop, height, bottom) {
     rows.filter((row) => row >= 0 && height > 10).map((row) => h('path', {
       class: 'cross', d: `M${at - 4} ${rowsTop + row * height + 5}l8 8m0-8l-8 8`,
     })),
-    h('text', { class: 'took', x: at, y: TOP - 8 },
-      isComplete ? `✕ → ${duration(takeoverMillis(takeover))}` : '✕ …'),
   ];
+}
+
+/** The duration of each takeover. If two labels would overlap, only the later one is shown. */
+function takeoverLabels(takeovers, x, width) {
+  const labels = [];
+  let limit = width - TAKEOVER_WIDTH / 2;
+  for (const takeover of takeovers.toSorted((a, b) => b.at - a.at)) {
+    const at = Math.min(x(takeover.at), width - TAKEOVER_WIDTH / 2);
+    if (at > limit) continue;
+    limit = at - TAKEOVER_WIDTH;
+    const isComplete = takeover.partitions.every((moved) => moved.successor);
+    labels.push(h('text', { class: 'took', x: at, y: TOP - 8 },
+      isComplete ? `✕ → ${duration(takeoverMillis(takeover))}` : '✕ …'));
+  }
+  return labels;
 }

@@ -4,16 +4,31 @@ import { number, words } from './text.js';
 
 const TOPIC_RADIUS = 13;
 const CARD_MARGIN = 2;
+/** The margin, border and padding on both sides of a card's name. */
+const CARD_INSET = 24;
+/** Below this width, scrolling would hide most of a graph. */
+const NARROW_WIDTH = 600;
 
-/** The stages of a pipeline from left to right, with the topics between them. */
+const ruler = document.createElement('canvas').getContext('2d');
+ruler.font = `bold 12px ${getComputedStyle(document.body).fontFamily}`;
+const cardWidth = (stage) => Math.ceil(ruler.measureText(stage.name).width) + CARD_INSET;
+
+/**
+ * The stages of a pipeline from left to right, with the topics between them. If that does not fit
+ * a narrow window, the stages are listed without their topics.
+ */
 export function flowGraph({ namespace, name, stages, problems }, selected, histories, availableWidth) {
-  const { nodes, segments, ...size } = layOut(stages, availableWidth);
+  const { nodes, segments, ...size } = layOut(stages, availableWidth, cardWidth);
+  const card = (stage) =>
+    stageCard(stage, `#/${namespace}/${name}/${stage.name}`, problems, stage === selected, histories);
+  if (availableWidth < NARROW_WIDTH && size.width > availableWidth) {
+    return h('div', { class: 'cards' }, stages.map(card));
+  }
   return h('div', { class: 'flow' }, h('svg', { ...size, role: 'group' },
     segments.map(edge),
     nodes.map(({ key, stage, x, y, width, height, ...node }) =>
-      h('foreignObject', { key, x, y: y - height / 2, width, height }, stage
-        ? stageCard(stage, `#/${namespace}/${name}/${stage.name}`, problems, stage === selected, histories)
-        : topicNode(node, stages)))));
+      h('foreignObject', { key, x, y: y - height / 2, width, height },
+        stage ? card(stage) : topicNode(node, stages)))));
 }
 
 function edge({ from, to, isDeadLetter }) {

@@ -8,8 +8,9 @@ const SWEEPS = 4;
 /**
  * Places stages and topics in columns. An edge changes its height only in the gap between two
  * columns, and has a lane in each column that it crosses, so it never meets a label.
+ * `widthOf` returns the width that a stage requires for its name.
  */
-export function layOut(stages, availableWidth) {
+export function layOut(stages, availableWidth, widthOf) {
   const { nodes, edges } = graphOf(stages);
   const columns = columnsOf(nodes, edges);
   const segments = withLanes(edges, columns);
@@ -19,7 +20,7 @@ export function layOut(stages, availableWidth) {
   }
   untangle(columns, segments);
   const height = placeVertically(columns);
-  const width = placeHorizontally(columns, segments, availableWidth);
+  const width = placeHorizontally(columns, segments, availableWidth, widthOf);
   return { nodes, segments, width, height };
 }
 
@@ -159,10 +160,14 @@ function stack(column, wanted) {
 
 const shiftOf = (block) => mean(block.map(({ shift }) => shift));
 
-function placeHorizontally(columns, segments, availableWidth) {
+function placeHorizontally(columns, segments, availableWidth, widthOf) {
   const gaps = columns.map((_, index) =>
     (segments.some(({ from, to }) => from.column === index && from.y !== to.y) ? GAP_WIDTH : 0));
-  const ranges = columns.map((_, index) => (index % 2 ? STAGE_WIDTH : TOPIC_WIDTH));
+  const ranges = columns.map((column, index) => {
+    const { min, max } = index % 2 ? STAGE_WIDTH : TOPIC_WIDTH;
+    const names = column.filter((node) => node.stage).map((node) => widthOf(node.stage));
+    return { min: Math.max(min, ...names), max: Math.max(max, ...names) };
+  });
   const spare = availableWidth - sum(gaps) - sum(ranges.map(({ min }) => min));
   const growth = Math.max(0, Math.min(1, spare / sum(ranges.map(({ min, max }) => max - min))));
   let x = 0;

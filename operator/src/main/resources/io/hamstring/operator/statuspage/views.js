@@ -41,8 +41,8 @@ function listRow(one, now) {
       one.problems.length > 1 && `, and ${one.problems.length - 1} more`,
       h('small', null, whatAndRemedy(problem)[0]),
     ]),
-    h('td', null, number(one.lag)),
-    h('td', null, `${one.readyWorkers}/${one.wantedWorkers}`));
+    h('td', { 'data-label': 'Lag' }, number(one.lag)),
+    h('td', { 'data-label': 'Workers' }, `${one.readyWorkers}/${one.wantedWorkers}`));
 }
 
 /** One pipeline: what is wrong, the graph of its stages, and one stage in detail. */

@@ -4,6 +4,8 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.condition.ReportedCondition;
+import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.status.PipelineState;
@@ -25,6 +27,7 @@ import io.hamstring.operator.telemetry.WorkerObservation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -84,15 +87,13 @@ public record PipelineViews(
 
   /** What prevents the operator from applying the spec, then the problems of the stages. */
   private static List<Problem> problems(PipelineState state) {
+    var ready = state.conditions().conditions().get("Ready");
     var problems = new ArrayList<Problem>();
-    state
-        .conditions()
-        .activeSymptoms()
+    symptoms(state, ready)
         .forEach((stage, symptoms) -> problems.addAll(StageProblems.of(stage, symptoms)));
     problems.sort(
         Comparator.comparing((Problem problem) -> !problem.stopsStage())
             .thenComparing(problem -> SymptomType.ofId(problem.type()).orElseThrow()));
-    var ready = state.conditions().conditions().get("Ready");
     if (ready != null
         && SPEC_NOT_APPLIED.contains(ready.observed().reason())
         && problems.stream().noneMatch(one -> one.type().equals(ready.observed().reason()))) {
@@ -109,6 +110,29 @@ public record PipelineViews(
     return problems;
   }
 
+  /**
+   * The active symptoms by stage. Missing workers clear {@code Ready} immediately, but become a
+   * symptom only later. They are added early, so that another symptom does not look like the cause.
+   */
+  private static Map<String, Map<SymptomType, ReportedCondition>> symptoms(
+      PipelineState state, ReportedCondition ready) {
+    var active = state.conditions().activeSymptoms();
+    if (active.isEmpty() || ready == null || ready.observed().status() != ConditionStatus.FALSE) {
+      return active;
+    }
+    for (var workers : state.workers()) {
+      if (!workers.isWorking()) {
+        active
+            .computeIfAbsent(workers.stage(), stage -> new EnumMap<>(SymptomType.class))
+            .merge(
+                SymptomType.WORKERS_NOT_READY,
+                new ReportedCondition(WorkersSymptom.missing(workers), ready.since()),
+                (reported, current) -> new ReportedCondition(current.observed(), reported.since()));
+      }
+    }
+    return active;
+  }
+
   private static Health health(PipelineState state, List<Problem> problems) {
     var conditions = state.conditions().conditions();
     var ready = conditions.get("Ready");
@@ -121,7 +145,10 @@ public record PipelineViews(
     }
     var isReady = ready.observed().status();
     if (!problems.isEmpty()) {
-      return isReady == ConditionStatus.TRUE ? Health.DEGRADED : Health.FAILING;
+      if (isReady != ConditionStatus.TRUE && problems.get(0).stopsStage()) {
+        return Health.FAILING;
+      }
+      return isReady == ConditionStatus.UNKNOWN ? Health.UNKNOWN : Health.DEGRADED;
     }
     var isKnown = healthy.observed().status() != ConditionStatus.UNKNOWN;
     return switch (isReady) {

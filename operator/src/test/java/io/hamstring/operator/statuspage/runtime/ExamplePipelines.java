@@ -142,6 +142,41 @@ final class ExamplePipelines implements StatusPageServer.Source {
         new PipelineView("security", name, Health.HEALTHY, 0L, 4, 4, List.of(), stages, List.of()));
   }
 
+  /** One stage with a long name and no ready worker. Two of its workers have just died. */
+  void withoutWorkers(String name) {
+    var stage = "customer-order-totals";
+    var problems =
+        List.of(
+            problem(stage, "WorkersNotReady", "0/4 workers ready; inspect its pods", 20, true),
+            problem(stage, "PoisonRecords", "1 record was sent to orders-dead", 200, false));
+    var moved = List.of(new MovedPartition("orders-0", now.minusSeconds(50), stage, now));
+    var takeovers =
+        Stream.of(12, 2)
+            .map(age -> new Takeover(stage, stage, "it exited", now.minusSeconds(age), moved))
+            .toList();
+    var lastMinute =
+        history(0, 0).stream().filter(one -> one.at().isAfter(now.minusSeconds(60))).toList();
+    var stages =
+        List.of(
+            new Stage(
+                stage,
+                "custom",
+                List.of("orders"),
+                List.of("customer-totals"),
+                "orders-dead",
+                List.of(),
+                4,
+                0,
+                0L,
+                lastMinute,
+                List.of(new Worker(stage + "-5c77d8b6f4-x9vzq", WorkerState.STARTING, 3)),
+                List.of(new Partition("orders", 0, 0L, null, null, null, null)),
+                List.of()));
+    views.put(
+        new PipelineKey("security", name),
+        new PipelineView("security", name, Health.FAILING, 0L, 0, 4, problems, stages, takeovers));
+  }
+
   private Stage stage(String name, List<String> inputs, List<String> outputs) {
     return stage(name, inputs, outputs, "orders-dead", List.of());
   }

@@ -8,6 +8,7 @@ import io.hamstring.operator.runtime.OperatorHttpServer;
 import io.hamstring.operator.statuspage.PipelineView.Health;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The status page in a real browser. Its screenshots show invented data and stay in the build
@@ -28,6 +31,29 @@ class StatusPageTest {
 
   private static final int WIDTH = 1_280;
   private static final int HEIGHT = 860;
+  private static final int PHONE_WIDTH = 390;
+
+  /** A script that returns one line per clipped or overlapping text. */
+  private static final String UNREADABLE_TEXT =
+      """
+      {
+        const all = (query) => [...document.querySelectorAll(query)];
+        const box = (element) => element.getBoundingClientRect();
+        const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+        const isOutside = (element) => {
+          const frame = box(element.closest('.chart, main'));
+          return box(element).left < frame.left || box(element).right > frame.right;
+        };
+        const times = all('.tick, .took');
+        [
+          ...all('html, .card b, .pipelines td').filter((one) => one.scrollWidth > one.clientWidth)
+            .map((one) => `too wide: ${one.tagName} ${one.innerText.split(/\\s/)[0]}`),
+          ...all('.card b, .tick, .took').filter(isOutside).map((one) => `outside: ${one.textContent}`),
+          ...times.filter((a, i) => times.slice(0, i).some((b) => overlap(box(a), box(b))))
+            .map((one) => `overlaps: ${one.textContent}`),
+        ].join('\\n');
+      }
+      """;
 
   @TempDir static Path profile;
 
@@ -241,6 +267,28 @@ class StatusPageTest {
 
     assertThat(names.split(",")).hasSize(10).contains("ledger", "suspicious", "payments");
     assertThat(crossings).isEqualTo("0");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {PHONE_WIDTH, WIDTH})
+  void noTextIsClippedOrOverlaps(int width) throws Exception {
+    pipelines.healthy("dns").withoutWorkers("totals");
+    browser.resize(width, 1_200);
+    var problems = new ArrayList<String>();
+    try {
+      for (var route : List.of("security/dns", "security/totals", "")) {
+        open(route, route.isEmpty() ? "1 of 2 pipelines" : route.replace("/", " / "));
+        awaitText(route.isEmpty() ? "totals" : "as a table");
+        browser.evaluate("document.querySelector('details')?.setAttribute('open', '')");
+        browser.screenshot(SCREENSHOTS.resolve(width + "-" + route.replace('/', '-') + ".png"));
+        problems.addAll(browser.evaluate(UNREADABLE_TEXT).lines().toList());
+      }
+    } finally {
+      browser.resize(WIDTH, HEIGHT);
+    }
+
+    assertThat(problems).isEmpty();
     assertThat(browser.errors()).isEmpty();
   }
 
