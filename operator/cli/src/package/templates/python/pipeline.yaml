@@ -24,6 +24,9 @@ spec:
           image: registry.example/team/@name@:1
           command: [python3, /app/order_totals.py]
           workingDir: /app
+          # Settings for your code. Quote numbers and booleans.
+          env:
+            - {name: MAX_ORDER_CENTS, value: "1000000"}
           # The container stops only after the worker has finished. On Kubernetes 1.28, remove this line.
           restartPolicy: Always
           resources:

@@ -2,7 +2,7 @@
 
 import unittest
 
-from order_totals import process
+from order_totals import MAX_ORDER_CENTS, process
 from sidecar import Record, Rejected, run_record
 
 
@@ -21,3 +21,7 @@ class OrderTotalsTest(unittest.TestCase):
         for record in [Record("ada", None), Record("ada", {"item": "gift"}), Record(None, {"cents": 100})]:
             with self.subTest(record), self.assertRaises(Rejected):
                 run_record(process, record)
+
+    def test_an_order_above_the_limit_is_rejected(self) -> None:
+        with self.assertRaisesRegex(Rejected, "exceeds the limit"):
+            run_record(process, Record("ada", {"cents": MAX_ORDER_CENTS + 1}))

@@ -60,7 +60,10 @@ final class BuiltInStageSettings {
       return List.of();
     } catch (InvalidSettingsException invalid) {
       return invalid.settingProblems().stream()
-          .map(problem -> inStage(stage, problem, "workers of this release cannot start with it"))
+          .map(
+              problem ->
+                  inStage(
+                      stage, problem, "workers of this release cannot start until this is fixed"))
           .toList();
     }
   }

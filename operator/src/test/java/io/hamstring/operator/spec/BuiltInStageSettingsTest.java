@@ -48,8 +48,24 @@ class BuiltInStageSettingsTest {
     assertThat(misplaced.warnings())
         .singleElement()
         .asString()
-        .startsWith("stage a, config.state: is unknown");
+        .startsWith("stage a, config.state: is unknown here; move it to config.sidecar.state;");
     assertThat(good.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'{dailyLimit: 5}', config.dailyLimit",
+    "'{sidecar: {dailyLimit: 5}}', config.sidecar.dailyLimit"
+  })
+  void aSettingForTheCodeOfASidecarIsReferredToItsEnvironment(String config, String field) {
+    var stage =
+        "[{name: a, type: custom, inputs: {topics: [in]}, processor: {container: {image: a}}, config: %s}]";
+
+    assertThat(check("/stages", stage.formatted(config)).warnings())
+        .singleElement()
+        .asString()
+        .startsWith("stage a, " + field + ": ")
+        .contains("processor.container.env", "cannot start");
   }
 
   @Test

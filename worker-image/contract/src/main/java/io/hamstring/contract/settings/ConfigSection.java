@@ -299,11 +299,20 @@ public final class ConfigSection {
 
   /** Adds a problem for each key that was never read, probably because of a typing error. */
   public void rejectUnknownKeys() {
-    for (var key : keys()) {
-      if (!knownKeys.contains(key)) {
-        problem(key, "is unknown; known keys are " + String.join(", ", knownKeys));
-      }
-    }
+    unknownKeys().forEach(key -> problem(key, unknownKeyProblem()));
+  }
+
+  /** The keys that were never read. */
+  List<String> unknownKeys() {
+    return keys().stream().filter(key -> !knows(key)).toList();
+  }
+
+  boolean knows(String key) {
+    return knownKeys.contains(key);
+  }
+
+  String unknownKeyProblem() {
+    return "is unknown; known keys are " + String.join(", ", knownKeys);
   }
 
   private String pathOf(String key) {

@@ -23,6 +23,9 @@ public record SidecarSettings(
   /** The key in the stage's {@code config}. */
   public static final String KEY = "sidecar";
 
+  private static final String USE_ENVIRONMENT =
+      "to pass a setting to your code, use processor.container.env";
+
   /** How record values are written in a request. */
   public enum Values {
     /** As JSON if they are valid JSON, otherwise as base64. */
@@ -48,8 +51,16 @@ public record SidecarSettings(
             sidecar.bytes("maxAnswerBytes", 16 << 20),
             sidecar.choice("values", Values.class, Values.JSON),
             sidecar.flag("state", false));
-    sidecar.rejectUnknownKeys();
-    config.rejectUnknownKeys();
+    for (var key : sidecar.unknownKeys()) {
+      sidecar.problem(key, sidecar.unknownKeyProblem() + "; " + USE_ENVIRONMENT);
+    }
+    for (var key : config.unknownKeys()) {
+      config.problem(
+          key,
+          sidecar.knows(key)
+              ? "is unknown here; move it to config.sidecar." + key
+              : "is not sent to a sidecar; " + USE_ENVIRONMENT);
+    }
     if (!problems.isEmpty()) {
       throw new InvalidSettingsException(problems);
     }

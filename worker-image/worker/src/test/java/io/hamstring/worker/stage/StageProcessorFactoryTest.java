@@ -62,6 +62,17 @@ class StageProcessorFactoryTest {
   }
 
   @Test
+  void aSettingForTheCodeOfASidecarIsReferredToItsEnvironment() {
+    var config = Map.<String, Object>of("sidecar", Map.of(), "dailyLimit", 5);
+
+    assertThat(problems(StageType.CUSTOM, null, config, OUT))
+        .singleElement()
+        .asString()
+        .startsWith("config.dailyLimit: ")
+        .contains("processor.container.env");
+  }
+
+  @Test
   void allProblemsAreReportedTogether() {
     var problems =
         problems(

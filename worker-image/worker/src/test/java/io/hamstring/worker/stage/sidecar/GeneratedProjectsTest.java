@@ -72,6 +72,27 @@ class GeneratedProjectsTest {
   }
 
   @Test
+  void thePythonProjectReadsTheSettingThatItsPipelinePasses() throws Exception {
+    var script =
+        "import os; os.environ['MAX_ORDER_CENTS'] = '5'\n"
+            + Files.readString(PythonStage.GENERATED.resolve("order_totals.py"));
+    var orders =
+        List.of(
+            TestRecords.record(0, "ada".getBytes(UTF_8), "{\"cents\":5}".getBytes(UTF_8)),
+            TestRecords.record(1, "ada".getBytes(UTF_8), "{\"cents\":6}".getBytes(UTF_8)));
+    try (var python = new PythonStage(folder, PythonStage.GENERATED, script).start()) {
+      var stage = new StatefulSidecarProcessor(python.processor(Map.of("state", true), TOTALS));
+
+      assertThat(stage.process(batch(orders), StateSnapshot.EMPTY).rejectedRecords())
+          .extracting(rejected -> rejected.record().offset())
+          .containsExactly(1L);
+    }
+    assertThat(PythonStage.GENERATED.resolve("pipeline.yaml"))
+        .content(UTF_8)
+        .contains("{name: MAX_ORDER_CENTS, value: ");
+  }
+
+  @Test
   void theJavaProjectKeepsTotalsForEachKey() throws Exception {
     var source = PythonStage.TEMPLATES.resolve("java/src/main/java/org/example/OrderTotals.java");
     var classPath = System.getProperty("java.class.path") + File.pathSeparator + GSON;
