@@ -328,8 +328,11 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
             try:
                 response = respond(json.loads(body))
             except Exception as failure:  # such as a destination that is no text; the worker finds the record
-                traceback.print_exc()
+                _log_exception()
                 response = 500, repr(failure)
+            except BaseException:  # such as SystemExit; without a response, the record stays undecided
+                _log_exception()
+                response = None
             if response is None:
                 self.close_connection = True
             else:
@@ -437,7 +440,7 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
                 result.reject(fields)
                 continue
             if not isinstance(failure, Unavailable):
-                traceback.print_exc()
+                _log_exception()
             return {**result.fields, "stop": fields}
         result.add(item, key, output)
     return result.fields
@@ -540,7 +543,20 @@ def _failure_fields(failure: Exception) -> dict[str, Any]:
 @lru_cache(maxsize=1_000)
 def _print_once(_exception: str, _location: str) -> None:
     """Prints the current exception unless it is known, because malformed records can be frequent."""
-    traceback.print_exc()
+    _log_exception()
+
+
+def _log_exception() -> None:
+    """Logs the current exception. Its message can quote a record, so line breaks and control characters are escaped."""
+    lines = []
+    for part in traceback.format_exception(*sys.exc_info()):
+        text = part.removesuffix("\n")
+        lines += [text] if _EXCEPTION_MESSAGE.match(text) else text.split("\n")
+    print("".join(_printable(line) + "\n" for line in lines), end="", file=sys.stderr, flush=True)
+
+
+def _printable(text: str) -> str:
+    return text if text.isprintable() else "".join(char if char.isprintable() else repr(char)[1:-1] for char in text)
 
 
 def _location(failure: Exception) -> str:
@@ -650,7 +666,16 @@ def _causes(failure: BaseException | None) -> Iterator[BaseException]:
     for _ in range(20):
         if failure is not None:
             yield failure
-            failure = failure.__cause__ if failure.__suppress_context__ else failure.__context__
+            failure = _cause_of(failure)
+
+
+def _cause_of(failure: BaseException) -> BaseException | None:
+    if _classes(failure, "httpcore") and failure.args and isinstance(failure.args[0], BaseException):
+        return failure.args[0]  # httpx's transport raises "from None"
+    cause = failure.__cause__ if failure.__suppress_context__ else failure.__context__
+    if isinstance(failure, OSError) and "ExceptionGroup" in _classes(cause, "builtins", "exceptiongroup"):
+        cause = getattr(cause, "exceptions")[0]  # an async client has tried each address of a host
+    return cause
 
 
 def _refuse(constant: str) -> NoReturn:
@@ -691,7 +716,10 @@ _DURATION = re.compile(r"(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)
 _WORKER_DURATION = re.compile(r"(\d{1,5}h)?(\d{1,5}m)?(\d{1,6}s)?(\d{1,9}ms)?")
 _TRANSIENT_SQL_STATES = re.compile(r"(?!08P01|40002)(08...|25006|40...|53...|55P03|57P0.)")  # as in the worker
 _LOST_BY_SQLALCHEMY = re.compile(r"Can't reconnect|Connection is closed|was: \(\S+(OperationalError|Shutdown)\)")
-_WRITE_PLAIN = "write it without async and yield, pass results to output.send, and run coroutines with asyncio.run"
+_EXCEPTION_MESSAGE = re.compile(r"[ |]*[\w.<>]+: ")  # in an exception group, it follows a margin
+_WRITE_PLAIN = (
+    "write it without async and yield, and pass results to output.send. To call coroutines, see operator/docs/python.md"
+)
 _MAX_MESSAGE = 1_000
 _MAX_TRACEBACK = 8_000
 _HOUR = 3_600_000

@@ -101,6 +101,30 @@ class PythonExceptionsTest {
     }
   }
 
+  /** Version 1 of httpcore raises "from None", and keeps the cause only as an argument. */
+  @Test
+  void aRefusedConnectionOfHttpxIsAnOutage() throws Exception {
+    var raise =
+        """
+        ConnectError = type("ConnectError", (Exception,), {"__module__": "httpcore"})
+        Group = getattr(sys.modules["builtins"], "ExceptionGroup", lambda _, causes: causes[0])
+        all_addresses = OSError("All connection attempts failed")
+        all_addresses.__cause__ = Group("", [ConnectionRefusedError(), ConnectionRefusedError()])
+        raise ConnectError(%s) from None
+        """;
+    var causes =
+        Map.of(
+            "ConnectionRefusedError()", FailureCause.OUTAGE,
+            "all_addresses", FailureCause.OUTAGE,
+            "ssl.SSLCertVerificationError()", FailureCause.UNKNOWN,
+            "'text'", FailureCause.UNKNOWN);
+
+    for (var cause : causes.entrySet()) {
+      var failure = call(raise.formatted(cause.getKey())).failure();
+      assertThat(FailureCause.of(failure, true)).as(cause.getKey()).isEqualTo(cause.getValue());
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
