@@ -188,8 +188,8 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     }
 
     /**
-     * The topic for records that fail three times. Without it, their partition waits until you
-     * decide.
+     * The topic for records that are rejected or run out of retries. Without it, their partition
+     * waits until you decide.
      */
     public Builder deadLetterTopic(String topic) {
       onPoison = onPoison.withDeadLetterTopic(topic);

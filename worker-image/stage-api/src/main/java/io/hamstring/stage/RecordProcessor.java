@@ -18,8 +18,8 @@ public interface RecordProcessor extends AutoCloseable {
    * @throws ProcessorUnavailableException if something that the stage depends on is unavailable;
    *     the record is processed again later
    * @throws RecordRejectedException if the record can never be processed; its outputs are discarded
-   * @throws Exception any other failure: after some attempts, the record goes to the dead-letter
-   *     topic
+   * @throws Exception any other failure: the record is retried, and then blocks its partition
+   *     unless the stage is configured to dead-letter or skip it
    */
   void process(InputRecord record, RecordOutput output) throws Exception;
 
