@@ -62,34 +62,34 @@ public record Autoscaler(Duration patience, StateDemand stateDemand) {
           now);
     }
     var byLoad = byLoad(bounds, load, before, state, now);
-    return stateDemand instanceof StateDemand.Blocked blocked
+    return stateDemand instanceof StateDemand.Shortage shortage
             && byLoad.reason() != ScalingReason.GREW
-        ? whileBlocked(bounds, load.partitions(), blocked, state.fewerNeeded(null, 0), now)
+        ? duringShortage(bounds, load.partitions(), shortage, state.fewerNeeded(null, 0), now)
         : byLoad;
   }
 
   /** One step adds enough workers to reduce the highest number of partitions per worker. */
-  private static ScalingDecision whileBlocked(
+  private static ScalingDecision duringShortage(
       Autoscaled bounds,
       int partitions,
-      StateDemand.Blocked blocked,
+      StateDemand.Shortage shortage,
       ScalingDecision state,
       Instant now) {
-    if (!blocked.isSettled()) {
+    if (!shortage.isSettled()) {
       return state.unchanged(
           ScalingReason.UNSETTLED,
-          blocked.reason() + "; waiting for the assignment to settle",
+          shortage.reason() + "; waiting for the assignment to settle",
           now);
     }
     int busiest = dividedUp(partitions, state.replicas());
-    boolean workersHelp = blocked.sharesWorker() && busiest > 1;
+    boolean workersHelp = shortage.canBeSpread() && busiest > 1;
     if (workersHelp && state.replicas() < bounds.max()) {
       int more = bounds.clamped(dividedUp(partitions, busiest - 1));
-      return state.scaledTo(more, ScalingReason.STATE_GREW, blocked.reason(), now);
+      return state.scaledTo(more, ScalingReason.STATE_GREW, shortage.reason(), now);
     }
     return state.unchanged(
         ScalingReason.AT_MAXIMUM,
-        blocked.reason()
+        shortage.reason()
             + "; increase "
             + (workersHelp ? "autoscaling.maxReplicas or " : "")
             + "template.resources.limits.memory",

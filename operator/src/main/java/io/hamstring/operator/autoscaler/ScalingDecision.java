@@ -214,7 +214,7 @@ public record ScalingDecision(
     WAITS("ScaleDownDelayed"),
     /** The load allows fewer workers, but their state might not fit in memory. */
     HELD_BY_STATE("ScaleDownBlocked"),
-    /** Workers were added because a partition is blocked on state memory. */
+    /** Workers were added because a worker's state memory is full or nearly full. */
     STATE_GREW("StateIncreased"),
     SLEEPING("Sleeping"),
     WAKING("Waking"),

@@ -1,7 +1,5 @@
 package io.hamstring.operator.autoscaler;
 
-import io.hamstring.operator.telemetry.Partition;
-
 /** The number of workers that a stage requires to hold its state in memory. */
 public sealed interface StateDemand {
 
@@ -27,16 +25,11 @@ public sealed interface StateDemand {
   record Uncertain(String reason) implements StateDemand {}
 
   /**
-   * A partition is blocked on state memory.
+   * A worker's state memory is full or nearly full.
    *
-   * @param sharesWorker whether its worker owns other partitions, so that scaling up can help
-   * @param isSettled whether the wait has outlasted the latest rebalance and its restores
+   * @param canBeSpread whether the worker's state is in several partitions, so that scaling up can
+   *     help
+   * @param isSettled whether the shortage has outlasted the latest rebalance and its restores
    */
-  record Blocked(Partition partition, boolean sharesWorker, boolean isSettled)
-      implements StateDemand {
-    @Override
-    public String reason() {
-      return "partition " + partition + " is blocked because its worker's state memory is full";
-    }
-  }
+  record Shortage(String reason, boolean canBeSpread, boolean isSettled) implements StateDemand {}
 }

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toSet;
 import io.hamstring.contract.report.StateUsage;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
-import io.hamstring.operator.autoscaler.StateDemand.Blocked;
 import io.hamstring.operator.autoscaler.StateDemand.Measured;
+import io.hamstring.operator.autoscaler.StateDemand.Shortage;
 import io.hamstring.operator.autoscaler.StateDemand.Uncertain;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageObservation;
@@ -22,9 +22,6 @@ import java.util.stream.Stream;
 
 /** Derives the {@link StateDemand} of a stage from its workers' reports. */
 final class StateDemandEstimator {
-
-  /** After a scale-down, the state of each worker must fit in this percentage of its limit. */
-  private static final int MAX_PERCENT = 90;
 
   private final StageObservation stage;
   private final List<WorkerObservation> reporting;
@@ -53,11 +50,12 @@ final class StateDemandEstimator {
     }
     return blocked(steadySince)
         .or(() -> missingEvidence().map(Uncertain::new))
+        .or(() -> nearlyFull(steadySince.isPresent()))
         .orElseGet(() -> measured(before.replicas()));
   }
 
   private Optional<StateDemand> blocked(Optional<Instant> steadySince) {
-    var found = new ArrayList<Blocked>();
+    var found = new ArrayList<Shortage>();
     for (var worker : reporting) {
       var owned = worker.report().partitions();
       boolean isRestoring =
@@ -68,14 +66,46 @@ final class StateDemandEstimator {
           // A worker also blocks a partition briefly while it removes expired entries.
           boolean hasLasted =
               steadySince.filter(since -> !partition.waiting().since().isAfter(since)).isPresent();
-          found.add(
-              new Blocked(Partition.of(partition), owned.size() > 1, hasLasted && !isRestoring));
+          var reason =
+              "partition %s is blocked because its worker's state memory is full"
+                  .formatted(Partition.of(partition));
+          found.add(new Shortage(reason, owned.size() > 1, hasLasted && !isRestoring));
         }
       }
     }
     return found.stream()
-        .max(Comparator.comparing(Blocked::sharesWorker).thenComparing(Blocked::isSettled))
+        .max(Comparator.comparing(Shortage::canBeSpread).thenComparing(Shortage::isSettled))
         .map(StateDemand.class::cast);
+  }
+
+  private Optional<StateDemand> nearlyFull(boolean isSettled) {
+    return reporting.stream()
+        .filter(
+            worker ->
+                WorkerStateMemory.of(worker)
+                    .filter(StateDemandEstimator::canSpreadBelowWarning)
+                    .isPresent())
+        .findFirst()
+        .map(
+            worker ->
+                "the state memory of %s is at least %s%% full"
+                    .formatted(worker.pod(), StateUsage.WARNING_PERCENT))
+        .map(reason -> new Shortage(reason, true, isSettled));
+  }
+
+  /**
+   * Whether the worker is at the warning level, and its largest store alone is not. A stage that
+   * bounds its own state never warns, and would fill any number of workers.
+   */
+  private static boolean canSpreadBelowWarning(WorkerStateMemory worker) {
+    long largest = storeSizes(worker).max(Comparator.naturalOrder()).orElse(0L);
+    return worker.usage().filter(StateUsage::nearlyFull).isPresent()
+        && reaches(worker.usedBytes(), StateUsage.WARNING_PERCENT, worker.limit())
+        && !reaches(largest, StateUsage.WARNING_PERCENT, worker.limit());
+  }
+
+  private static boolean reaches(long bytes, int percent, long limit) {
+    return 100.0 * bytes / limit >= percent;
   }
 
   private Optional<String> missingEvidence() {
@@ -129,6 +159,7 @@ final class StateDemandEstimator {
     return partition.waiting() != null && partition.waiting().cause() == cause;
   }
 
+  /** The fewest workers with which none can reach the level at which the warning clears. */
   private StateDemand measured(int current) {
     var owners =
         reporting.stream()
@@ -148,13 +179,13 @@ final class StateDemandEstimator {
     long sum = 0;
     for (int fitting = 0; fitting < sizes.size(); fitting++) {
       sum += sizes.get(fitting);
-      if (100.0 * sum > (double) MAX_PERCENT * limit) {
+      if (reaches(sum, StateUsage.CLEAR_PERCENT, limit)) {
         int required = fitting == 0 ? current : (partitions + fitting - 1) / fitting;
         boolean isExact = owners.stream().allMatch(owner -> owner.usage().isPresent());
         return new Measured(
             isExact ? required : Math.min(required, current),
-            "a worker could then be assigned %s MiB of state, more than %s%% of its %s MiB limit"
-                .formatted(sum >> 20, MAX_PERCENT, limit >> 20));
+            "a worker could then be assigned %s MiB of state, at least %s%% of its %s MiB limit"
+                .formatted(sum >> 20, StateUsage.CLEAR_PERCENT, limit >> 20));
       }
     }
     return new Measured(1, "the state fits in one worker");

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Autoscales an idle stateful stage with six partitions and a limit of 100 MiB per worker. */
 class StateScalingTest {
@@ -52,17 +54,20 @@ class StateScalingTest {
   private int[] mebibytes = {1, 1, 1, 1, 1, 1};
   private int expiredMebibytes;
   private boolean isOlder;
+  private boolean boundsItsState;
+  private long fullestMebibytes;
   private int silentWorkers;
   private boolean firstRestores;
   private WaitCause firstWaitsFor;
 
   @ParameterizedTest
   @CsvSource({
-    "15 15 15 15 15 15, 1",
-    "16 15 15 15 15 15, 2",
-    "30 30 30 30 30 30, 2",
-    "45 45 1 1 1 1, 3",
-    "50 41 0 0 0 0, 6",
+    "14 12 12 12 12 12, 1",
+    "15 12 12 12 12 12, 2",
+    "14 14 14 14 14 14, 2",
+    "24 24 24 24 24 24, 2",
+    "37 37 1 1 1 1, 3",
+    "40 35 0 0 0 0, 6",
     "95 0 0 0 0 0, 6"
   })
   void shrinksOnlyAsFarAsTheLargestStoresFit(String sizes, int expected) {
@@ -73,7 +78,7 @@ class StateScalingTest {
 
     assertThat(decision.replicas()).isEqualTo(expected);
     assertThat(decision.reason().id()).isEqualTo(expected > 1 ? "ScaleDownBlocked" : "LoadFits");
-    assertThat(decision.message().contains("90% of its 100 MiB limit")).isEqualTo(expected > 1);
+    assertThat(decision.message().contains("75% of its 100 MiB limit")).isEqualTo(expected > 1);
   }
 
   @ParameterizedTest
@@ -86,12 +91,78 @@ class StateScalingTest {
     assertThat(run(HOUR).replicas()).isEqualTo(expected);
   }
 
-  @Test
-  void nearlyFullStateAddsNoWorker() {
-    Arrays.fill(mebibytes, 16);
+  @ParameterizedTest
+  @CsvSource({
+    "14 13 13 13 13 13, 1",
+    "15 13 13 13 13 13, 2",
+    "27 27 27 27 27 27, 3",
+    "79 1 0 0 0 0, 2",
+    "80 1 1 1 1 1, 1"
+  })
+  void warningAddsWorkersUnlessOneStoreCausesIt(String sizes, int expected) {
+    mebibytes = Stream.of(sizes.split(" ")).mapToInt(Integer::parseInt).toArray();
     workers = 1;
 
-    assertThat(run(HOUR).replicas()).isEqualTo(1);
+    assertThat(run(30).replicas()).as("before the assignment has settled").isEqualTo(1);
+    run(HOUR);
+
+    assertThat(steps).isEqualTo(IntStream.rangeClosed(2, expected).boxed().toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"built-in", "older", "restoring", "expired"})
+  void nearlyFullMemoryWithoutASettledWarningAddsNoWorker(String situation) {
+    boundsItsState = situation.equals("built-in");
+    isOlder = situation.equals("older");
+    firstRestores = situation.equals("restoring");
+    expiredMebibytes = situation.equals("expired") ? 90 : 0;
+    Arrays.fill(mebibytes, expiredMebibytes > 0 ? 1 : 16);
+    workers = 1;
+
+    run(HOUR);
+
+    assertThat(steps).isEmpty();
+  }
+
+  @Test
+  void warningAtTheMaximumNamesBothRemedies() {
+    pipeline = pipeline(1, 2);
+    Arrays.fill(mebibytes, 28);
+    workers = 2;
+
+    var decision = run(HOUR);
+
+    assertThat(steps).isEmpty();
+    assertThat(decision.reason().id()).isEqualTo("MaximumReached");
+    assertThat(decision.message()).contains("w-0", "80%", "maxReplicas", "limits.memory");
+  }
+
+  @Test
+  void warningAddsNoFurtherWorkerWhileAPodIsPending() {
+    Arrays.fill(mebibytes, 16);
+    workers = 1;
+    schedulable = 1;
+
+    run(HOUR);
+
+    assertThat(steps).containsExactly(2);
+  }
+
+  /** The state moves between 40% and 160% of one worker's limit, with noise of up to 3%. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void dailyCycleNeitherFillsAWorkerNorFlaps(int seed) {
+    var random = new Random(seed);
+    workers = 1;
+    for (int minute = 0; minute < 2 * 24 * 60; minute += 5) {
+      int total = (int) Math.round(100 - 60 * Math.cos(2 * Math.PI * minute / (24 * 60)));
+      int noisy = total + random.nextInt(4);
+      Arrays.setAll(mebibytes, partition -> (noisy + partition) / PARTITIONS);
+      run(300);
+    }
+
+    assertThat(steps).containsExactly(2, 3, 2, 1, 2, 3, 2, 1);
+    assertThat(fullestMebibytes).isLessThan(90);
   }
 
   @ParameterizedTest
@@ -156,7 +227,7 @@ class StateScalingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0, 1", "25, 0, 2", "25, 1, 2", "40, 0, 3"})
+  @CsvSource({"1, 0, 1", "20, 0, 2", "20, 1, 2", "35, 0, 3"})
   void sleepsAndWakesWithTheWorkersForItsState(int each, int minAfterEdit, int expected) {
     pipeline = pipeline(0, 6);
     Arrays.fill(mebibytes, each);
@@ -214,7 +285,9 @@ class StateScalingTest {
         stores.add(new StateUsage.Store("in", partition, (long) mebibytes[partition] << 20));
       }
     }
-    var usage = new StateUsage(stores, 0, false);
+    long used = stores.stream().mapToLong(StateUsage.Store::unexpiredBytes).sum() >> 20;
+    fullestMebibytes = Math.max(fullestMebibytes, used);
+    var usage = new StateUsage(stores, 0, used >= StateUsage.WARNING_PERCENT && !boundsItsState);
     long total = usage.unexpiredBytes() + ((long) expiredMebibytes << 20);
     seen.member(pod);
     if (index < silentWorkers) {

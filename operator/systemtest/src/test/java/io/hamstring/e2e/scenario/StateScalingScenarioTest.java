@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,19 +31,90 @@ class StateScalingScenarioTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration LONGER_THAN_A_SCALE_DOWN = Duration.ofSeconds(40);
   private static final int KEYS_PER_MIB = 16;
+  private static final int VALUE_BYTES = (1 << 20) / KEYS_PER_MIB;
+  private static final int CYCLE_PARTITIONS = 4;
 
   private final List<String> expected = new ArrayList<>();
   private ScenarioPipeline pipeline;
+  private int valuesPerPartition;
 
   /** Counts equal records in large values. */
   public static final class LargeCounter implements StatefulRecordProcessor {
     @Override
     public void process(InputRecord record, StateStore store, RecordOutput output) {
-      var value =
-          Objects.requireNonNullElse(store.get(record.text()), new byte[(1 << 20) / KEYS_PER_MIB]);
+      var value = Objects.requireNonNullElse(store.get(record.text()), new byte[VALUE_BYTES]);
       output.send(null, record.text() + "=" + ++value[0]);
       store.put(record.text(), value);
     }
+  }
+
+  /** Resizes its partition's state to the record's number of values, and emits both sizes. */
+  public static final class ResizedState implements StatefulRecordProcessor {
+    @Override
+    public void process(InputRecord record, StateStore store, RecordOutput output) {
+      int wanted = Integer.parseInt(record.text());
+      int size = 0;
+      while (store.get("key-" + size) != null) {
+        size++;
+      }
+      IntStream.range(size, wanted).forEach(key -> store.put("key-" + key, new byte[VALUE_BYTES]));
+      IntStream.range(wanted, size).forEach(key -> store.delete("key-" + key));
+      output.send(null, size + " to " + wanted);
+    }
+  }
+
+  /** Each step is one record per partition, so the load never adds a worker. */
+  @Test
+  void workersFollowACycleOfStateWithoutBlocking(@TempDir Path folder) throws Exception {
+    try (var scenario = ScenarioCluster.start(folder, new TimeScale(30))) {
+      pipeline = scenario.pipeline("cycle");
+      var input = new NewTopic(pipeline.input(), CYCLE_PARTITIONS, (short) 1);
+      scenario.admin().createTopics(List.of(input)).all().get();
+      pipeline.create(
+          "kafka: {topics: {partitions: %d}}".formatted(CYCLE_PARTITIONS),
+          "stage: {replicas: null, autoscaling: {minReplicas: 1, maxReplicas: 4}}",
+          "stage: {processor: {className: %s}}".formatted(ResizedState.class.getName()));
+      pipeline.awaitConditionFalse("TopicMissing");
+      long limit = await().atMost(TIMEOUT).until(() -> stage().state, Objects::nonNull).limitBytes;
+
+      resizeAndExpect(limit * 40 / 100, 1);
+      resizeAndExpect(limit * 84 / 100, 2);
+      await()
+          .during(LONGER_THAN_A_SCALE_DOWN)
+          .atMost(TIMEOUT)
+          .failFast("two workers at 42% were not kept", () -> replicas() != 2)
+          .until(() -> stage().warnings == null);
+      resizeAndExpect(limit * 162 / 100, 4);
+      resizeAndExpect(limit * 140 / 100, 2);
+      resizeAndExpect(limit * 40 / 100, 1);
+      resizeAndExpect(0, 1);
+    }
+  }
+
+  /** The outputs arrive only if the workers from before this step can hold the new state. */
+  private void resizeAndExpect(long bytes, int workers) {
+    int before = replicas();
+    int size = (int) (bytes / CYCLE_PARTITIONS / VALUE_BYTES);
+    for (int partition = 0; partition < CYCLE_PARTITIONS; partition++) {
+      pipeline.send(partition, Stream.of(Integer.toString(size)));
+      expected.add(valuesPerPartition + " to " + size);
+    }
+    valuesPerPartition = size;
+    awaitOutputs();
+    await()
+        .atMost(TIMEOUT)
+        .failFast("an unexpected step", () -> !List.of(before, workers).contains(replicas()))
+        .untilAsserted(
+            () -> assertThat(replicas()).as("%s", stage().scaling.message).isEqualTo(workers));
+    await()
+        .atMost(TIMEOUT)
+        .failFast("the number of workers flaps", () -> replicas() != workers)
+        .until(() -> pipeline.podNames().size() == workers && hasSettledAt(workers));
+  }
+
+  private boolean hasSettledAt(int workers) {
+    var stage = stage();
+    return stage.readyReplicas == workers && stage.warnings == null;
   }
 
   @Test
