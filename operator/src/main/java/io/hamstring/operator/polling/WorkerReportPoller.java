@@ -131,6 +131,7 @@ final class WorkerReportPoller {
         noReportReason,
         pod.terminating(),
         pod.lastEnd(),
-        response == null ? ReportExtensions.NONE : response.extensions());
+        response == null ? ReportExtensions.NONE : response.extensions(),
+        pod.memoryLimit());
   }
 }

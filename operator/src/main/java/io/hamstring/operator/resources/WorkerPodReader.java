@@ -1,5 +1,9 @@
 package io.hamstring.operator.resources;
 
+import java.util.OptionalLong;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.hamstring.operator.spec.WorkerPodOverrides;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -96,7 +100,19 @@ final class WorkerPodReader {
         status.getPodIP() == null || status.getPodIP().isEmpty()
             ? null
             : reportUri(status.getPodIP(), pod),
-        ContainerEnds.latestIn(pod));
+        ContainerEnds.latestIn(pod),
+        memoryLimit(pod));
+  }
+
+  private static OptionalLong memoryLimit(Pod pod) {
+    return pod.getSpec().getContainers().stream()
+        .filter(container -> ContainerEnds.isWorker(container.getName()))
+        .findFirst()
+        .map(Container::getResources)
+        .map(ResourceRequirements::getLimits)
+        .map(limits -> limits.get("memory"))
+        .map(WorkerPodOverrides::bytesOf)
+        .orElse(OptionalLong.empty());
   }
 
   static StagePodLabels labelsOf(Pod pod) {

@@ -49,12 +49,13 @@ public record WorkerPodOverrides(
             || resources.equals(new ResourceRequirements()))) {
       return OptionalLong.empty();
     }
+    return bytesOf(limit == null ? new Quantity(DEFAULT_MEMORY) : limit);
+  }
+
+  /** Empty if the quantity is invalid. */
+  public static OptionalLong bytesOf(Quantity memory) {
     try {
-      return OptionalLong.of(
-          (long)
-              (limit == null ? new Quantity(DEFAULT_MEMORY) : limit)
-                  .getNumericalAmount()
-                  .doubleValue());
+      return OptionalLong.of((long) memory.getNumericalAmount().doubleValue());
     } catch (IllegalArgumentException | ArithmeticException invalid) {
       return OptionalLong.empty();
     }

@@ -308,8 +308,7 @@ public final class StateEvaluator {
             stage.objectName(),
             stage.settings().stage().onPoison().deadLetterTopic(),
             stage.settings().stage().processorKind(),
-            StagePace.of(stage.settings(), stage.maxWait()),
-            stage.template().memoryLimit());
+            StagePace.of(stage.settings(), stage.maxWait()));
     var thresholds = telemetryConfig.thresholds(pipeline);
     var history = telemetryStore.of(key.stage(stage.name()));
     var evaluated =

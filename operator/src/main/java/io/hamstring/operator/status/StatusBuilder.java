@@ -214,7 +214,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       status.unavailableFeatures = latest.unavailableFeatures();
     }
     StateWarnings.lasting(latest).forEach(warning -> addWarning(status, warning));
-    addStateUsage(status, stage, latest);
+    addStateUsage(status, latest);
     new OlderWorkers(BuildInfo.CURRENT.version())
         .warningAbout(stage, latest)
         .ifPresent(warning -> addWarning(status, warning));
@@ -229,8 +229,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
         Optional.ofNullable(window.newestRecovery()).map(StatusBuilder::recovery).orElse(null);
   }
 
-  private static void addStateUsage(
-      StageStatus status, PipelineStage stage, StageObservation latest) {
+  private static void addStateUsage(StageStatus status, StageObservation latest) {
     WorkerStateMemory.fullestIn(latest)
         .ifPresent(
             fullest -> {
@@ -240,7 +239,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
             });
     if (WorkerStateMemory.isNearlyFullIn(latest)) {
       // The text omits the usage, because each changed warning is written immediately.
-      var remedy = WorkerStateMemory.remedyFor(latest, stage.template().memoryLimit());
+      var remedy = WorkerStateMemory.remedyFor(latest);
       addWarning(
           status,
           Runbook.pointTo(

@@ -35,7 +35,7 @@ final class StateRules {
                     WaitCause.STATE_MEMORY,
                     ProblemReason.STATE_MEMORY_FULL,
                     "stage %s is blocked in %s: %s; %s",
-                    WorkerStateMemory.remedyFor(evidence.latest(), evidence.stage().memoryLimit())))
+                    WorkerStateMemory.remedyFor(evidence.latest())))
         .or(
             () ->
                 evidence.alertOfWait(

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.Function;
 
 public final class SymptomEvaluator {
@@ -131,19 +130,7 @@ public final class SymptomEvaluator {
       String deployment,
       String deadLetterTopic,
       ProcessorKind processor,
-      StagePace pace,
-      OptionalLong memoryLimit) {
-
-    /** Creates a stage whose workers have no memory limit. */
-    public MonitoredStage(
-        String namespace,
-        String name,
-        String deployment,
-        String deadLetterTopic,
-        ProcessorKind processor,
-        StagePace pace) {
-      this(namespace, name, deployment, deadLetterTopic, processor, pace, OptionalLong.empty());
-    }
+      StagePace pace) {
 
     boolean isSql() {
       return processor == ProcessorKind.SQL;

@@ -5,6 +5,7 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.OptionalLong;
 
 /**
  * A pod of a stage and the last report of its worker.
@@ -14,6 +15,7 @@ import java.time.Instant;
  * @param reportedAt end of the poll that brought the report, or null
  * @param noReportReason why the last request failed, or null
  * @param extensions the optional fields that came with {@code report}; never null
+ * @param memoryLimit of the worker's container in bytes; empty if it has none
  */
 public record WorkerObservation(
     String pod,
@@ -26,12 +28,13 @@ public record WorkerObservation(
     String noReportReason,
     boolean terminating,
     ContainerEnd lastEnd,
-    ReportExtensions extensions) {
+    ReportExtensions extensions,
+    OptionalLong memoryLimit) {
 
   /** The {@link #noReportReason} of a worker that the last poll had no time to ask. */
   public static final String NOT_POLLED_IN_TIME = "the worker was not polled in time";
 
-  /** Creates an observation without report extensions. */
+  /** Creates an observation without report extensions or a memory limit. */
   public WorkerObservation(
       String pod,
       String phase,
@@ -54,7 +57,8 @@ public record WorkerObservation(
         noReportReason,
         terminating,
         lastEnd,
-        ReportExtensions.NONE);
+        ReportExtensions.NONE,
+        OptionalLong.empty());
   }
 
   public boolean wasPolled() {
@@ -118,6 +122,7 @@ public record WorkerObservation(
         noReportReason,
         terminating,
         lastEnd,
-        source.extensions);
+        source.extensions,
+        memoryLimit);
   }
 }

@@ -1,5 +1,7 @@
 package io.hamstring.operator.telemetry;
 
+import java.util.OptionalLong;
+
 /**
  * A worker's pod as Kubernetes reports it.
  *
@@ -8,6 +10,7 @@ package io.hamstring.operator.telemetry;
  * @param ready whether the pod is ready; if the node is lost, the control plane sets this to false
  * @param hasProxy whether a proxy, such as Istio's, accepts connections for the worker
  * @param reportUri URI of the worker's report, or null while the pod has no IP address
+ * @param memoryLimit of the worker's container in bytes; empty if it has none
  */
 public record WorkerPod(
     StagePodLabels labels,
@@ -24,7 +27,8 @@ public record WorkerPod(
     int deletionCost,
     boolean hasProxy,
     String reportUri,
-    ContainerEnd lastEnd) {
+    ContainerEnd lastEnd,
+    OptionalLong memoryLimit) {
 
   public enum ContainerPhase {
     NOT_STARTED,

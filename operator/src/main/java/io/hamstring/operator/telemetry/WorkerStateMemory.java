@@ -11,8 +11,10 @@ import java.util.stream.Stream;
  *
  * @param totalBytes includes expired entries
  * @param usage empty for a worker older than 0.5.0
+ * @param containerLimit the memory limit of the worker's container; empty if it has none
  */
-public record WorkerStateMemory(long totalBytes, long limit, Optional<StateUsage> usage) {
+public record WorkerStateMemory(
+    long totalBytes, long limit, Optional<StateUsage> usage, OptionalLong containerLimit) {
 
   /** A suggested memory limit leaves the state at most this full, below the warning threshold. */
   private static final double TARGET_RATIO = 0.7;
@@ -30,7 +32,8 @@ public record WorkerStateMemory(long totalBytes, long limit, Optional<StateUsage
                 new WorkerStateMemory(
                     state.bytes(),
                     state.limit(),
-                    Optional.ofNullable(worker.extensions().stateUsage())));
+                    Optional.ofNullable(worker.extensions().stateUsage()),
+                    worker.memoryLimit()));
   }
 
   /** The fullest of the workers that report their unexpired entries. */
@@ -46,19 +49,15 @@ public record WorkerStateMemory(long totalBytes, long limit, Optional<StateUsage
   }
 
   /**
-   * Recommends a memory limit that fits the stage's state and is at least twice the current limit.
-   *
-   * @param containerLimit empty if the spec sets no limit
+   * Recommends a memory limit that fits the state of the fullest worker, and is at least twice that
+   * worker's limit. During a rollout, the spec and other workers can have a higher limit already.
    */
-  public static String remedyFor(StageObservation stage, OptionalLong containerLimit) {
-    double required = in(stage).mapToDouble(WorkerStateMemory::requiredRatio).max().orElse(0);
-    double current =
-        containerLimit.isPresent()
-            ? containerLimit.getAsLong()
-            : CONTAINER_PER_STATE_BYTE
-                * in(stage).mapToLong(WorkerStateMemory::limit).max().orElse(0);
+  public static String remedyFor(StageObservation stage) {
     long mebibytes =
-        (long) Math.ceil(current * Math.max(2, Math.ceil(required / TARGET_RATIO)) / (1 << 20));
+        in(stage)
+            .max(Comparator.comparingDouble(WorkerStateMemory::requiredRatio))
+            .map(WorkerStateMemory::suggestedMebibytes)
+            .orElse(0L);
     var quantity = mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
     return "increase the stage's template.resources.limits.memory"
         + (mebibytes > 0 ? ", for example to " + quantity : "");
@@ -75,6 +74,13 @@ public record WorkerStateMemory(long totalBytes, long limit, Optional<StateUsage
 
   public double usedRatio() {
     return (double) usedBytes() / limit;
+  }
+
+  private long suggestedMebibytes() {
+    double current =
+        containerLimit.isPresent() ? containerLimit.getAsLong() : CONTAINER_PER_STATE_BYTE * limit;
+    double factor = Math.max(2, Math.ceil(requiredRatio() / TARGET_RATIO));
+    return (long) Math.ceil(current * factor / (1 << 20));
   }
 
   private double requiredRatio() {

@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -208,5 +209,20 @@ class WorkerPodReaderTest {
                 null,
                 "Evicted: The node was low on resource: memory.",
                 null));
+  }
+
+
+  @ParameterizedTest
+  @CsvSource({"{limits: {memory: 1Gi}}, 1073741824", "{limits: {memory: much}},", "{},", "null,"})
+  void memoryLimitIsThatOfTheWorkersContainer(String resources, Long bytes) {
+    var yaml =
+        """
+        metadata: {name: p}
+        spec: {containers: [{name: other, resources: {limits: {memory: 5Mi}}}, {name: worker, resources: %s}]}
+        """
+            .formatted(resources);
+
+    assertThat(WorkerPodReader.read(Serialization.unmarshal(yaml, Pod.class)).memoryLimit())
+        .isEqualTo(bytes == null ? OptionalLong.empty() : OptionalLong.of(bytes));
   }
 }

@@ -3,6 +3,10 @@ package io.hamstring.operator.status;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
 import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.contract.report.StateUsage;
 import io.hamstring.operator.autoscaler.ScalingPlan;
@@ -72,11 +76,27 @@ class StateUsageStatusTest {
   void suggestedLimitIncludesStoresThatCannotBeRestored(Long limit, long awaited, String expected) {
     var usage = new StateUsage(usage(99, true).stores(), awaited << 20, true);
 
-    assertThat(
-            WorkerStateMemory.remedyFor(
-                observed(usage),
-                limit == null ? OptionalLong.empty() : OptionalLong.of(limit << 20)))
+    var memoryLimit = limit == null ? OptionalLong.empty() : OptionalLong.of(limit << 20);
+    var worker = StatefulWorkers.observed(Report.of("w-0", 1), 0, 99 << 20, usage, memoryLimit);
+
+    assertThat(WorkerStateMemory.remedyFor(StageObservations.at(0).worker(worker).build()))
         .endsWith("to " + expected);
+  }
+
+  @Test
+  void suggestedLimitStaysTheSameWhileItIsRolledOut() {
+    var resource = TestSpecs.sample("minimal-pipeline");
+    var spec = (ObjectNode) resource.getSpec().toJson();
+    spec.set("template", TestSpecs.tree("resources: {limits: {memory: 768Mi}}"));
+    resource.setSpec(new KubernetesSerialization().convertValue(spec, HamstringPipelineSpec.class));
+    var old = StatefulWorkers.observed(Report.of("old", 1), 0, 85 << 20, usage(85, true));
+    var larger =
+        StatefulWorkers.observed(
+            Report.of("new", 1), 0, 40 << 20, usage(40, false), OptionalLong.of(768 << 20));
+
+    var status = statusOf(resource, StageObservations.at(0).worker(larger).worker(old).build());
+
+    assertThat(status.warnings).singleElement().asString().contains("to 768Mi");
   }
 
   private static StateUsage usage(long mebibytes, boolean nearlyFull) {
@@ -92,11 +112,14 @@ class StateUsageStatusTest {
   }
 
   private StageStatus statusWith(StateUsage... workers) {
-    var resource = TestSpecs.sample("minimal-pipeline");
+    return statusOf(TestSpecs.sample("minimal-pipeline"), observed(workers));
+  }
+
+  private StageStatus statusOf(HamstringPipeline resource, StageObservation observation) {
     var resolved = SpecResolver.resolve(resource);
     var pipeline = resolved.pipeline().orElseThrow();
     var key = PipelineKey.of(pipeline);
-    store.record(key.stage("alerter"), Duration.ofMinutes(10), observed(workers));
+    store.record(key.stage("alerter"), Duration.ofMinutes(10), observation);
     var state =
         new PipelineState(
             new PipelineState.ReconcileOutcome(

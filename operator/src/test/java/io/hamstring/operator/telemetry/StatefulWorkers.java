@@ -6,8 +6,12 @@ import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.StateUsage;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 
-/** Builds observations of workers with a state limit of 100 MiB. */
+/**
+ * Builds observations of workers with a state limit of 100 MiB, by default in a container of 384
+ * MiB.
+ */
 public final class StatefulWorkers {
 
   private StatefulWorkers() {}
@@ -15,6 +19,15 @@ public final class StatefulWorkers {
   /** The usage is null for an older worker. */
   public static WorkerObservation observed(
       StageObservations.Report builder, long second, long totalBytes, StateUsage usage) {
+    return observed(builder, second, totalBytes, usage, OptionalLong.of(384 << 20));
+  }
+
+  public static WorkerObservation observed(
+      StageObservations.Report builder,
+      long second,
+      long totalBytes,
+      StateUsage usage,
+      OptionalLong memoryLimit) {
     var state = new StateReport(totalBytes, 100 << 20, 1, 0, 0, Duration.ZERO, null, 0, null);
     var report =
         builder.diagnostics(new Diagnostics(List.of(), List.of(), Duration.ZERO, state)).report();
@@ -29,6 +42,7 @@ public final class StatefulWorkers {
         null,
         false,
         ContainerEnd.NONE,
-        new ReportExtensions(usage, null));
+        new ReportExtensions(usage, null),
+        memoryLimit);
   }
 }

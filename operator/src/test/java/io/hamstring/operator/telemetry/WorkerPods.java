@@ -2,6 +2,7 @@ package io.hamstring.operator.telemetry;
 
 import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
 import java.net.URI;
+import java.util.OptionalLong;
 
 /** Builds worker pods for tests. */
 public final class WorkerPods {
@@ -75,6 +76,7 @@ public final class WorkerPods {
         0,
         hasProxy,
         reportUri == null ? null : reportUri.toString(),
-        ContainerEnd.NONE);
+        ContainerEnd.NONE,
+        OptionalLong.empty());
   }
 }

@@ -15,6 +15,7 @@ import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class LiveStageReaderTest {
@@ -48,7 +49,8 @@ class LiveStageReaderTest {
             null,
             false,
             ContainerEnd.NONE,
-            json.readValue(sent, ReportExtensions.class));
+            json.readValue(sent, ReportExtensions.class),
+            OptionalLong.empty());
     var seen = StageObservations.at(0).worker(worker).build();
 
     assertThat(LiveStageReader.poll(seen, "new", SPAN, now).orElseThrow().failedRecord())
