@@ -33,20 +33,29 @@ final class ContainerEnds {
   }
 
   static ContainerEnd latestIn(Pod pod) {
-    var ends =
+    var latest =
         WorkerPodReader.containersOf(pod)
             .filter(one -> isWorker(one.getName()) || isSidecar(pod, one.getName()))
             .map(ContainerEnds::endOf)
-            .toList();
-    int count = ends.stream().mapToInt(ContainerEnd::count).sum();
-    var latest =
-        ends.stream()
-            .max(Comparator.comparing(end -> Objects.requireNonNullElse(end.at(), Instant.MIN)))
+            .reduce(ContainerEnds::moreRelevant)
             .orElse(ContainerEnd.NONE);
     return hasFinished(pod)
-        ? new ContainerEnd(count, finishedAt(pod, latest), false, null, kubeletReason(pod), null)
-        : new ContainerEnd(
-            count, latest.at(), latest.isOutOfMemory(), latest.sidecar(), null, latest.exit());
+        ? new ContainerEnd(
+            latest.count(), finishedAt(pod, latest), false, null, kubeletReason(pod), null)
+        : latest;
+  }
+
+  /**
+   * The later end. Of two that are one crash, a container that ran out of memory shows the cause,
+   * and otherwise the worker's log does.
+   */
+  private static ContainerEnd moreRelevant(ContainerEnd one, ContainerEnd other) {
+    Comparator<ContainerEnd> order =
+        ContainerEnd.areOneCrash(one.at(), other.at())
+            ? Comparator.comparing(ContainerEnd::isOutOfMemory)
+                .thenComparing(end -> end.sidecar() == null)
+            : Comparator.comparing(end -> Objects.requireNonNullElse(end.at(), Instant.MIN));
+    return order.thenComparing(ContainerEnd::count).compare(one, other) >= 0 ? one : other;
   }
 
   static boolean isWorker(String container) {

@@ -102,7 +102,7 @@ record CommitProgress(
   /** Of the deaths before a pod's first poll, only the last one has a time. */
   private int newDeaths(WorkerObservation before, ContainerEnd end) {
     if (before != null) {
-      return end.count() - before.lastEnd().count();
+      return end.crashesSince(before.lastEnd());
     }
     return end.at() != null && noCommitSince != null && end.at().isAfter(noCommitSince) ? 1 : 0;
   }

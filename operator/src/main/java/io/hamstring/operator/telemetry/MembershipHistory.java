@@ -293,7 +293,10 @@ record MembershipHistory(
             .or(
                 () ->
                     losses.stream()
-                        .filter(other -> hasCommonCause(other, loss.pod(), loss.at(), loss.cause()))
+                        .filter(
+                            other ->
+                                isSameCrash(other, loss)
+                                    || hasCommonCause(other, loss.pod(), loss.at(), loss.cause()))
                         .findFirst())
             .map(MembershipLoss::incident)
             .orElse(loss.at());
@@ -305,6 +308,13 @@ record MembershipHistory(
         isMember,
         outage,
         unansweredAt);
+  }
+
+  /** Two polls can each show one container of a pod whose worker and sidecar ended together. */
+  private static boolean isSameCrash(MembershipLoss one, MembershipLoss other) {
+    return one.pod().equals(other.pod())
+        && !Objects.equals(one.sidecar(), other.sidecar())
+        && ContainerEnd.areOneCrash(one.at(), other.at());
   }
 
   private boolean hasCommonCause(MembershipLoss other, String pod, Instant at, Cause cause) {
