@@ -141,13 +141,20 @@ public final class HamstringOperator implements AutoCloseable {
               // waits for itself.
               .withExitOnStopLeading(false)
               .withLeaderCallbacks(
-                  new LeaderCallbacks(() -> isLeader = true, this::onLeaseLost, this::onNewLeader))
+                  new LeaderCallbacks(this::onLeaseWon, this::onLeaseLost, this::onNewLeader))
               .build());
     }
   }
 
   private boolean isElected() {
     return !settings.leaseHolder().isEmpty();
+  }
+
+  private void onLeaseWon() {
+    isLeader = true;
+    if (validatingWebhook != null) {
+      validatingWebhook.onLeaseWon();
+    }
   }
 
   private void onNewLeader(String leader) {

@@ -84,12 +84,33 @@ public final class ValidatingWebhook implements AutoCloseable {
     certificateThread.execute(this::checkCertificate);
   }
 
-  private void checkCertificate() {
+  /**
+   * Checks the certificate at once. Only the leader repairs the caBundle, which is empty after a
+   * reinstallation, and the first periodic check runs before the election.
+   */
+  public void onLeaseWon() {
+    certificateThread.execute(() -> checkUntilSuccessful(FIRST_RETRY_DELAY));
+  }
+
+  private void checkUntilSuccessful(Duration retryDelay) {
+    if (!tryCheck() && retryDelay.compareTo(CHECK_INTERVAL) < 0) {
+      certificateThread.schedule(
+          () -> checkUntilSuccessful(retryDelay.multipliedBy(2)), retryDelay);
+    }
+  }
+
+  private boolean tryCheck() {
     try {
       certificateRotator.rotateIfNeeded(clock.instant());
+      return true;
     } catch (RuntimeException failed) {
       LOG.atWarn().setCause(failed).log("cannot check the certificate of the webhook");
+      return false;
     }
+  }
+
+  private void checkCertificate() {
+    tryCheck();
     var longer = pause.multipliedBy(2);
     pause = isReady() || longer.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : longer;
     certificateThread.schedule(this::checkCertificate, pause);
