@@ -116,15 +116,10 @@ final class Chart {
    * @param kubeconfig a file, because helm-java 0.0.21 connects to localhost:8080 if it gets the
    *     text
    */
-  static void upgradeInstall(Path chart, Path kubeconfig) {
-    new Helm(chart)
-        .upgrade()
-        .install()
-        .withName("hamstring")
-        .withNamespace("ops")
-        .createNamespace()
-        .withKubeConfig(kubeconfig)
-        .call();
+  static void upgradeInstall(Path chart, Path kubeconfig, Map<String, String> values) {
+    var upgrade = new Helm(chart).upgrade().install().withName("hamstring").withNamespace("ops");
+    values.forEach(upgrade::set);
+    upgrade.createNamespace().withKubeConfig(kubeconfig).call();
   }
 
   static void uninstall(Path kubeconfig) {

@@ -476,7 +476,8 @@ class ChartTest {
               """
                   .formatted(server.getAddress().getPort()));
 
-      assertThatThrownBy(() -> Chart.upgradeInstall(Chart.FOLDER, kubeconfig)).isNotNull();
+      assertThatThrownBy(() -> Chart.upgradeInstall(Chart.FOLDER, kubeconfig, Map.of()))
+          .isNotNull();
       assertThat(asked).isNotEmpty();
       asked.clear();
       assertThatThrownBy(() -> Chart.uninstall(kubeconfig)).isNotNull();

@@ -26,9 +26,18 @@ class MonitorsTest {
 
   @Test
   void theManualsCommandLabelsRulesAndMonitors() throws IOException {
+    assertLabelsRulesAndMonitors(blockWith("prometheusRule.enabled"));
+  }
+
+  @Test
+  void theOptionsInTheNotesLabelRulesAndMonitors() throws IOException {
+    assertLabelsRulesAndMonitors(Chart.notes(""));
+  }
+
+  private static void assertLabelsRulesAndMonitors(String options) {
     var values = new HashMap<String, String>();
     Pattern.compile("([\\w.]+)=\\$?(\\w+)")
-        .matcher(blockWith("prometheusRule.enabled"))
+        .matcher(options)
         .results()
         .forEach(found -> values.put(found.group(1), found.group(2)));
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /** Starts the kube-apiserver and etcd that {@code .ci/tools} installs. */
 final class RealApiServer implements AutoCloseable {
 
-  private static final Path FOLDER = Path.of("../../target/tools").toAbsolutePath().normalize();
+  static final Path FOLDER = Path.of("../../target/tools").toAbsolutePath().normalize();
 
   /** The start took 17 s on two busy cores. */
   private static final int START_TIMEOUT_MILLIS = 180_000;

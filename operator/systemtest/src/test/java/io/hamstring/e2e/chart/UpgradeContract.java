@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 abstract class UpgradeContract {
 
   private static final String NEW_FIELD = "standby";
-  private static final Path PREVIOUS_CHART = Chart.copy(UpgradeContract::toPreviousVersion);
+  static final Path PREVIOUS_CHART = Chart.copy(UpgradeContract::toPreviousVersion);
   private static final String STAGE_FIELDS =
       "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/stages/items/properties";
 
@@ -97,7 +97,7 @@ abstract class UpgradeContract {
     client().namespaces().withName(namespace).delete();
   }
 
-  private Resource<CustomResourceDefinition> crd() {
+  Resource<CustomResourceDefinition> crd() {
     return client()
         .apiextensions()
         .v1()
@@ -105,7 +105,7 @@ abstract class UpgradeContract {
         .withName("hamstringpipelines.hamstring.io");
   }
 
-  private static void eventually(ThrowingRunnable assertion) {
+  static void eventually(ThrowingRunnable assertion) {
     await().atMost(Duration.ofSeconds(60)).ignoreExceptions().untilAsserted(assertion);
   }
 
@@ -134,7 +134,7 @@ abstract class UpgradeContract {
     return client().apps().deployments().inNamespace("ops").withName("hamstring-operator").get();
   }
 
-  private boolean hasNewField() {
+  boolean hasNewField() {
     JsonNode definition =
         client().getKubernetesSerialization().convertValue(crd().get(), JsonNode.class);
     return definition.at(STAGE_FIELDS).has(NEW_FIELD);
