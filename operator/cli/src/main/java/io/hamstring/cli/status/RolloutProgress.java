@@ -22,6 +22,7 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
   /** The results of a wait, from best to worst. */
   enum Outcome {
     PROVEN(0),
+    UNTESTED_ALLOWED(0),
     UNTESTED(3),
     UNFINISHED(5),
     UNKNOWN(1),
@@ -76,6 +77,18 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
               ? deployed(pipeline, summary)
               : unfinished("NotReady", conditions.message(SummaryNames.READY));
     };
+  }
+
+  /** The progress for a user who does not wait for trials that require input records. */
+  RolloutProgress allowingUntested() {
+    return outcome == Outcome.UNTESTED
+        ? new RolloutProgress(Outcome.UNTESTED_ALLOWED, true, state, detail)
+        : this;
+  }
+
+  /** The part whose change is worth a new line of output, including the untested stages. */
+  String milestone() {
+    return outcome == Outcome.UNTESTED_ALLOWED ? detail : state;
   }
 
   /** Whether the status describes the latest spec. */

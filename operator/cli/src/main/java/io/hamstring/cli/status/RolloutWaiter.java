@@ -34,6 +34,7 @@ final class RolloutWaiter {
   private final PrintStream out;
   private final Supplier<List<HamstringPipeline>> reader;
   private final Timer timer;
+  private final boolean allowsUntested;
   private final Map<String, String> printedStates = new HashMap<>();
 
   /** The passage of time during a wait. */
@@ -52,10 +53,15 @@ final class RolloutWaiter {
     }
   }
 
-  RolloutWaiter(PrintStream out, Supplier<List<HamstringPipeline>> reader, Timer timer) {
+  RolloutWaiter(
+      PrintStream out,
+      Supplier<List<HamstringPipeline>> reader,
+      Timer timer,
+      boolean allowsUntested) {
     this.out = out;
     this.reader = reader;
     this.timer = timer;
+    this.allowsUntested = allowsUntested;
   }
 
   /**
@@ -71,7 +77,7 @@ final class RolloutWaiter {
     var readAt = Duration.ZERO;
     while (true) {
       var progress = new TreeMap<String, RolloutProgress>();
-      pipelines.forEach(pipeline -> progress.put(nameOf(pipeline), RolloutProgress.of(pipeline)));
+      pipelines.forEach(pipeline -> progress.put(nameOf(pipeline), progressOf(pipeline)));
       var worst =
           progress.values().stream()
               .map(RolloutProgress::outcome)
@@ -103,6 +109,11 @@ final class RolloutWaiter {
     }
   }
 
+  private RolloutProgress progressOf(HamstringPipeline pipeline) {
+    var progress = RolloutProgress.of(pipeline);
+    return allowsUntested ? progress.allowingUntested() : progress;
+  }
+
   /** Matches by UID, because a recreated pipeline says nothing about the awaited change. */
   private List<HamstringPipeline> refresh(List<HamstringPipeline> pipelines) {
     var current =
@@ -120,7 +131,7 @@ final class RolloutWaiter {
   }
 
   private void printChange(String pipeline, RolloutProgress progress) {
-    if (!progress.state().equals(printedStates.put(pipeline, progress.state()))) {
+    if (!progress.milestone().equals(printedStates.put(pipeline, progress.milestone()))) {
       out.println(PrintableText.of(pipeline + ": " + progress.state() + ": " + progress.detail()));
     }
   }

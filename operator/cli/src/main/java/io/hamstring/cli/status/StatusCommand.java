@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             + " output of 'hamstring run'.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the status was shown, whether or not the pipeline is healthy; with --wait, all versions are proven",
+      "0:the status was shown, whether or not the pipeline is healthy; with --wait, all versions are proven, or untested with --allow-untested",
       "1:the cluster or the pipeline was not found, or access was denied",
       "2:the command line is invalid",
       "3:--wait: a version is deployed but untested, for example without input records",
@@ -67,6 +67,13 @@ public final class StatusCommand implements Callable<Integer> {
   private boolean waits;
 
   @Option(
+      names = "--allow-untested",
+      description =
+          "With --wait, also accept ready pipelines whose workers are updated but have not finished"
+              + " their canary trial, and list those stages.")
+  private boolean allowsUntested;
+
+  @Option(
       names = "--timeout",
       paramLabel = "DURATION",
       description = "Time limit for --wait. Default: 10m.")
@@ -82,13 +89,17 @@ public final class StatusCommand implements Callable<Integer> {
     if (allNamespaces && name != null) {
       throw invalid("-A cannot be combined with a pipeline name; use -n NAMESPACE");
     }
+    if (allowsUntested && !waits) {
+      throw invalid("--allow-untested requires --wait");
+    }
     var limit = timeLimit();
     return cluster.run(
         client -> {
           var pipelines =
               allNamespaces ? requireAnyPipeline(client) : cluster.pipelines(client, name);
           if (waits) {
-            return new RolloutWaiter(out, () -> find(client), RolloutWaiter.Timer.start())
+            return new RolloutWaiter(
+                    out, () -> find(client), RolloutWaiter.Timer.start(), allowsUntested)
                 .await(pipelines, limit)
                 .exitCode();
           }

@@ -26,6 +26,7 @@ class RolloutWaiterTest {
   private final HamstringPipeline untested = pipeline("OnTrial", "Settled", "True", "False");
   private final HamstringPipeline failed = pipeline("Failed", "RolloutFailed", "True", "True");
   private Duration elapsed = Duration.ZERO;
+  private boolean allowsUntested;
 
   @ParameterizedTest
   @CsvSource(
@@ -61,6 +62,38 @@ class RolloutWaiterTest {
 
     assertExit(code, seconds, second -> List.of(pipeline));
     assertThat(printed.toString(UTF_8)).startsWith("shop/pay: " + state + ": ");
+
+    allowsUntested = true;
+    boolean isUntested = state.equals("Untested");
+    assertExit(isUntested ? 0 : code, isUntested ? 5 : seconds, second -> List.of(pipeline));
+  }
+
+  @Test
+  void untestedPipelineIsAllowedOnlyIfItIsObservedAndReady() throws Exception {
+    allowsUntested = true;
+    assertExit(5, 60, second -> List.of(pipeline("OnTrial", "Settled", "False", "False")));
+
+    untested.getMetadata().setGeneration(3L);
+    assertExit(5, 60, second -> List.of(untested));
+  }
+
+  @Test
+  void allowedStagesAreNamedAsTheyAreWhenTheOtherPipelinesFinish() throws Exception {
+    allowsUntested = true;
+    var rollingOut = pipeline("OnTrial", "RolloutInProgress", "True", "False");
+    var later = pipeline("Proven", "Settled", "True", "False");
+    later.getStatus().stages.get(1).name = "b";
+    later.getStatus().stages.get(1).versionState = "OnTrial";
+    for (var other : List.of(untested, later)) {
+      other.getMetadata().setNamespace("other");
+      other.getMetadata().setUid("other");
+    }
+
+    assertExit(
+        0, 20, second -> second < 20 ? List.of(untested, rollingOut) : List.of(later, proven));
+    assertThat(printed.toString(UTF_8)).contains("other/pay: Untested: unproven stages: b;");
+
+    assertExit(4, 5, second -> List.of(untested, failed));
   }
 
   @Test
@@ -132,7 +165,8 @@ class RolloutWaiterTest {
     return new RolloutWaiter(
             new PrintStream(printed, true, UTF_8),
             () -> atSecond.apply(elapsed.toSeconds()),
-            duration -> elapsed = elapsed.plus(duration))
+            duration -> elapsed = elapsed.plus(duration),
+            allowsUntested)
         .await(atSecond.apply(0), Duration.ofSeconds(60))
         .exitCode();
   }

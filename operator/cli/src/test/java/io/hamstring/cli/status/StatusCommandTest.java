@@ -104,7 +104,31 @@ class StatusCommandTest {
   }
 
   @Test
+  void untestedStagesAreNamedAndAcceptedOnRequest() throws IOException {
+    createPipelines("pay");
+    var status =
+        """
+        {"status": {"stages": [{"name": "a", "versionState": "OnTrial"}], "conditions": [
+          {"type": "Ready", "status": "True", %1$s}, {"type": "Progressing", "status": "False", %1$s}]}}
+        """
+            .formatted(
+                "\"reason\": \"Settled\", \"message\": \"m\", \"lastTransitionTime\": \"2026-01-01T00:00:00Z\"");
+    client
+        .resources(HamstringPipeline.class)
+        .inNamespace("shop")
+        .withName("pay")
+        .subresource("status")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), status);
+
+    assertThat(status(3, "-A", "--wait", "--timeout=0s")).contains("Timed out");
+    assertThat(status(0, "-A", "--wait", "--timeout=0s", "--allow-untested"))
+        .contains("shop/pay: Untested: unproven stages: a")
+        .doesNotContain("Timed out");
+  }
+
+  @Test
   void rejectsInvalidOptions() {
+    assertThat(status(2, "--allow-untested")).contains("--allow-untested requires --wait");
     assertThat(status(2, "-A", "pay")).contains("cannot be combined");
     assertThat(status(2, "--timeout=1s")).contains("requires --wait");
     for (var timeout : List.of("", "5", "-1s", "99999999999999999999h")) {
