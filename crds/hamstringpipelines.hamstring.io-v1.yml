@@ -1327,7 +1327,7 @@ spec:
                       minimum: 1
                       type: integer
                     config:
-                      description: "Type-specific settings, such as threshold for a detector."
+                      description: "Settings of a built-in or Java stage, such as threshold for a detector. A sidecar does not receive them: only the sidecar key applies to it, so pass its own settings in processor.container.env."
                       x-kubernetes-preserve-unknown-fields: true
                       type: object
                     group:
@@ -2017,9 +2017,11 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('100ms') && duration(self) <= duration('15m')"
                 type: object
                 x-kubernetes-validations:
-                - message: timeouts.message (default 20s) must be shorter than timeouts.transaction (default 30s)
+                - message: timeouts.message must be shorter than timeouts.transaction
+                  messageExpression: "'timeouts.message is ' + self.message + ', but must be shorter than timeouts.transaction, which is ' + self.transaction + '; decrease message or increase transaction'"
                   rule: "!has(self.message) || !has(self.transaction) || !self.message.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || !self.transaction.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || duration(self.message) < duration(self.transaction)"
-                - message: timeouts.transactionApi (default 15s) must be shorter than timeouts.maxPollInterval (default 5m)
+                - message: timeouts.transactionApi must be shorter than timeouts.maxPollInterval
+                  messageExpression: "'timeouts.transactionApi is ' + self.transactionApi + ', but must be shorter than timeouts.maxPollInterval, which is ' + self.maxPollInterval + '; decrease transactionApi or increase maxPollInterval'"
                   rule: "!has(self.transactionApi) || !has(self.maxPollInterval) || !self.transactionApi.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || !self.maxPollInterval.matches('^([0-9]{1,5}[hm]|[0-9]{1,9}m?s){1,4}$') || duration(self.transactionApi) < duration(self.maxPollInterval)"
             required:
             - kafka
@@ -2080,7 +2082,7 @@ spec:
                 description: "Most recent spec generation applied by the operator, or -1 if none has been applied."
                 type: integer
               operatorVersion:
-                description: Version of the operator that wrote this status. Missing before 0.5.0.
+                description: Version of the operator that wrote this status.
                 type: string
               replays:
                 description: "Status of current and recent spec.replays requests, oldest first."
@@ -2254,7 +2256,7 @@ spec:
                       description: Desired number of standby workers. Omitted if there are none.
                       type: integer
                     state:
-                      description: "State memory usage of the fullest worker. Omitted for a stateless stage, and for workers older than 0.5.0."
+                      description: State memory usage of the fullest worker. Omitted for a stateless stage.
                       properties:
                         limitBytes:
                           description: Memory available for state. Partitions are blocked at this limit.

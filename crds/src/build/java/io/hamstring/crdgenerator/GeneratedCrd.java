@@ -100,8 +100,7 @@ final class GeneratedCrd {
     }
     wholeNumbers(crd);
     schema.findParents("x-kubernetes-validations").forEach(GeneratedCrd::finishDuration);
-    var timeouts = schema.at("/properties/spec/properties/timeouts");
-    timeouts.get("x-kubernetes-validations").forEach(rule -> finishDurationOrder(rule, timeouts));
+    schema.at("/properties/spec/properties/timeouts/x-kubernetes-validations").forEach(GeneratedCrd::finishDurationOrder);
     return crd;
   }
 
@@ -199,26 +198,22 @@ final class GeneratedCrd {
     return maximum.matches("\\d{1,4}ms|[12]?\\ds") ? maximum : "30s";
   }
 
-  private static void finishDurationOrder(JsonNode rule, JsonNode timeouts) {
+  /** The expression quotes the values in effect, because one of them is often a default. */
+  private static void finishDurationOrder(JsonNode rule) {
     var order = DURATION_ORDER.matcher(rule.get("rule").asText());
     if (order.matches()) {
       ((ObjectNode) rule)
           .removeAll()
+          .put("message", "timeouts.%s must be shorter than timeouts.%s".formatted(order.group(1), order.group(2)))
           .put(
-              "message",
-              withDefault(order.group(1), timeouts)
-                  + " must be shorter than "
-                  + withDefault(order.group(2), timeouts))
+              "messageExpression",
+              "'timeouts.%1$s is ' + self.%1$s + ', but must be shorter than timeouts.%2$s, which is ' + self.%2$s + '; decrease %1$s or increase %2$s'"
+                  .formatted(order.group(1), order.group(2)))
           .put(
               "rule",
               "!has(self.%1$s) || !has(self.%2$s) || !self.%1$s.matches('%3$s') || !self.%2$s.matches('%3$s') || duration(self.%1$s) < duration(self.%2$s)"
                   .formatted(order.group(1), order.group(2), CEL_DURATION));
     }
-  }
-
-  private static String withDefault(String field, JsonNode timeouts) {
-    return "timeouts.%s (default %s)"
-        .formatted(field, timeouts.requiredAt("/properties/" + field + "/default").asText());
   }
 
   private static void describe(JsonNode schema, String text) {

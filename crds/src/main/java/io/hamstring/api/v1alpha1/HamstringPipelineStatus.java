@@ -11,7 +11,7 @@ public class HamstringPipelineStatus extends ApiObject {
       "Most recent spec generation applied by the operator, or -1 if none has been applied.")
   public Long observedGeneration;
 
-  @JsonPropertyDescription("Version of the operator that wrote this status. Missing before 0.5.0.")
+  @JsonPropertyDescription("Version of the operator that wrote this status.")
   public String operatorVersion;
 
   @JsonPropertyDescription("One-line pipeline summary, shown by kubectl get.")

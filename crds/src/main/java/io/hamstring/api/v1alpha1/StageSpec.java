@@ -79,7 +79,10 @@ public class StageSpec extends ApiObject {
       "Custom processor, which replaces the built-in implementation of the stage type.")
   public ProcessorSpec processor;
 
-  @JsonPropertyDescription("Type-specific settings, such as threshold for a detector.")
+  @JsonPropertyDescription(
+      "Settings of a built-in or Java stage, such as threshold for a detector. A sidecar does not"
+          + " receive them: only the sidecar key applies to it, so pass its own settings in"
+          + " processor.container.env.")
   public JsonNode config;
 
   @JsonPropertyDescription(

@@ -76,8 +76,7 @@ public class StageStatus extends ApiObject {
   public List<String> warnings;
 
   @JsonPropertyDescription(
-      "State memory usage of the fullest worker. Omitted for a stateless stage, and for workers"
-          + " older than 0.5.0.")
+      "State memory usage of the fullest worker. Omitted for a stateless stage.")
   public StateStatus state;
 
   @JsonPropertyDescription("Most recent worker recovery.")

@@ -40,8 +40,8 @@ class CelRulesTest {
 
   private static final String VIOLATIONS =
       """
-      timeouts                          | {message: 30s, transaction: 30s}           | timeouts.message (default 20s) must be shorter than timeouts.transaction (default 30s)
-      timeouts                          | {transactionApi: 5m, maxPollInterval: 299s} | timeouts.transactionApi (default 15s) must be shorter than timeouts.maxPollInterval (default 5m)
+      timeouts                          | {message: 30s, transaction: 30s}           | timeouts.message must be shorter than timeouts.transaction
+      timeouts                          | {transactionApi: 5m, maxPollInterval: 299s} | timeouts.transactionApi must be shorter than timeouts.maxPollInterval
       timeouts/maxPollInterval          | 999ms                                      | use a whole number and a unit from 1s to 24h
       timeouts/session                  | 31m                                        | use a whole number and a unit from 1s to 30m
       timeouts/transaction              | 15m1ms                                     | use a whole number and a unit from 1s to 15m

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
@@ -96,7 +97,7 @@ final class CustomSchema {
       rules.add(
           () -> {
             if (!holds(rule.path("rule").asText(), value)) {
-              addInvalid(path, Kind.OTHER, rule.path("message").asText());
+              addInvalid(path, Kind.OTHER, messageOf(rule, value));
             }
           });
     }
@@ -168,13 +169,25 @@ final class CustomSchema {
   }
 
   /** Evaluates a CEL rule. */
+  /** Like the API server, it falls back to the fixed message if the expression fails. */
+  private static String messageOf(JsonNode rule, JsonNode value) {
+    return Optional.ofNullable(rule.get("messageExpression"))
+        .flatMap(expression -> evaluate(expression.asText(), value))
+        .map(Object::toString)
+        .orElse(rule.path("message").asText());
+  }
+
   private static boolean holds(String rule, JsonNode value) {
+    return evaluate(rule, value).filter(Boolean.TRUE::equals).isPresent();
+  }
+
+  private static Optional<Object> evaluate(String expression, JsonNode value) {
     try {
       var self = JSON.convertValue(value, Object.class);
-      var program = COMPILED.computeIfAbsent(rule, CustomSchema::compile);
-      return Boolean.TRUE.equals(program.eval(Map.of("self", self)));
+      var program = COMPILED.computeIfAbsent(expression, CustomSchema::compile);
+      return Optional.of(program.eval(Map.of("self", self)));
     } catch (CelEvaluationException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

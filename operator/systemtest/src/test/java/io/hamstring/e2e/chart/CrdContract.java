@@ -155,7 +155,9 @@ abstract class CrdContract {
       delimiter = '|',
       textBlock =
           """
-          timeouts: {message: 30s, transaction: 30s} | timeouts.message (default 20s) must be shorter than timeouts.transaction (default 30s)
+          timeouts: {message: 30s, transaction: 30s} | timeouts.message is 30s, but must be shorter than timeouts.transaction, which is 30s
+          timeouts: {transaction: 10s}               | timeouts.message is 20s, but must be shorter than timeouts.transaction, which is 10s; decrease message or increase transaction
+          timeouts: {maxPollInterval: 10s}           | timeouts.transactionApi is 15s, but must be shorter than timeouts.maxPollInterval, which is 10s
           timeouts: {maxPollInterval: 999ms}         | from 1s to 24h
           batch: {size: 0}                           | should be greater than or equal to 1
           """)
