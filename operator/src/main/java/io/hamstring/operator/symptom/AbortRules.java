@@ -1,10 +1,12 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.ObservationWindow.StageSample;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The symptom of a stage that falls behind while it aborts transactions. Only the time since the
@@ -20,9 +22,35 @@ final class AbortRules {
    */
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
+  /** A leader change can cause a few refusals. This is also the delay of KafkaUnreachable. */
+  private static final Duration MIN_REFUSAL = Duration.ofSeconds(20);
+
   private AbortRules() {}
 
   static ObservedCondition abortsWhileLagGrows(StageEvidence evidence) {
+    return refusedTransactions(evidence).orElseGet(() -> growingLag(evidence));
+  }
+
+  /** Such a worker commits nothing, so the lag need not be seen to grow. */
+  private static Optional<ObservedCondition> refusedTransactions(StageEvidence evidence) {
+    long refused =
+        evidence.freshReports().stream()
+            .filter(evidence::isRefusedByKafka)
+            // If the abort is refused too, the recovery's cause is a lost producer.
+            .flatMap(report -> WriteFailures.of(report, true).stream())
+            .filter(failures -> failures.lasted().compareTo(MIN_REFUSAL) >= 0)
+            .count();
+    return evidence
+        .alertOfProblem(
+            WorkerProblem.Kind.TRANSACTION_REFUSED,
+            ProblemReason.TRANSACTIONS_REFUSED,
+            "stage %s: Kafka responds, but keeps refusing the transactions of %s: %s; check the"
+                + " broker logs. The workers keep retrying, and do not need a restart")
+        .filter(alert -> refused > 0)
+        .map(alert -> alert.stoppingStage(refused >= evidence.freshReports().size()));
+  }
+
+  private static ObservedCondition growingLag(StageEvidence evidence) {
     var length = evidence.thresholds().alerts().lagGrowthWindow();
     var healthy = evidence.healthyIfAllReported(SymptomType.ABORTS_WHILE_LAG_GROWS);
     if (!evidence.latest().lag().total().isKnown()) {

@@ -21,7 +21,10 @@ final class KafkaRules {
     var cluster = evidence.latest().cluster();
     boolean isDown = cluster.state() == ClusterConnectivity.State.UNREACHABLE;
     var cutOff =
-        reports.stream().flatMap(report -> WriteFailures.of(report, isDown).stream()).toList();
+        reports.stream()
+            .filter(report -> !evidence.isRefusedByKafka(report))
+            .flatMap(report -> WriteFailures.of(report, isDown).stream())
+            .toList();
     if (!cutOff.isEmpty()) {
       var longest = cutOff.stream().map(WriteFailures::lasted).max(Comparator.naturalOrder());
       return evidence
@@ -44,11 +47,12 @@ final class KafkaRules {
               + "; check that the brokers at spec.kafka.bootstrapServers are running, and that"
               + " the operator can reach them");
     }
+    var healthy = evidence.healthyIfAllReported(SymptomType.KAFKA_UNREACHABLE);
     var condition =
-        evidence.untilNextCommit(
-            evidence.healthyIfAllReported(SymptomType.KAFKA_UNREACHABLE),
-            FailureKind.TRANSPORT_LOST,
-            FailureKind.COMMIT_IN_DOUBT);
+        reports.stream().anyMatch(evidence::isRefusedByKafka)
+            ? healthy
+            : evidence.untilNextCommit(
+                healthy, FailureKind.TRANSPORT_LOST, FailureKind.COMMIT_IN_DOUBT);
     return cluster.isReachable()
         ? unavailablePartitions(evidence)
             .or(() -> fetchesTimeOut(evidence))

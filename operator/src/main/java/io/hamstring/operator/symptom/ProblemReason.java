@@ -10,6 +10,7 @@ import static io.hamstring.operator.symptom.EndEvidence.TRANSACTIONS_KNOWN;
 import static io.hamstring.operator.symptom.EndEvidence.WRITES_SUCCEED;
 import static io.hamstring.operator.symptom.ProblemEffect.LAG;
 import static io.hamstring.operator.symptom.ProblemEffect.NOTHING;
+import static io.hamstring.operator.symptom.ProblemEffect.REFUSED_WRITES;
 import static io.hamstring.operator.symptom.ProblemEffect.RESTARTS;
 import static io.hamstring.operator.symptom.ProblemEffect.SLOW_WRITES;
 import static io.hamstring.operator.symptom.ProblemEffect.STALLS;
@@ -129,6 +130,7 @@ public enum ProblemReason {
   POLL_TOO_LATE("PollTooLate", MAX_POLL_EXCEEDED, NOTHING, RULE),
 
   LAG_GROWS_WITH_ABORTS("LagGrowsWithAborts", ABORTS_WHILE_LAG_GROWS, LAG, RULE),
+  TRANSACTIONS_REFUSED("TransactionsRefused", ABORTS_WHILE_LAG_GROWS, REFUSED_WRITES, RULE),
 
   PARTITION_NOT_PROCESSED("PartitionNotProcessed", PARTITION_STALLED, LAG, RULE),
 

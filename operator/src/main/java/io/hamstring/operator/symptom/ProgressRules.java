@@ -1,19 +1,13 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.MonitoringTopics;
-import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.contract.report.WaitKind;
 import io.hamstring.contract.report.WorkerProblem;
-import io.hamstring.contract.report.WorkerReport;
-import io.hamstring.contract.report.WorkerReport.PartitionWait;
-import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
 import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
 import io.hamstring.operator.telemetry.WorkerObservation;
-import io.hamstring.operator.telemetry.WorkerRecovery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -22,30 +16,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Symptoms of records that wait although workers should process them. */
 final class ProgressRules {
 
   private static final Duration MAX_START_TIME = Duration.ofMinutes(5);
-
-  /** After these, a healthy worker begins its batch again. */
-  private static final Set<FailureKind> HARMLESS =
-      Set.of(FailureKind.STALE_BATCH, FailureKind.COMMIT_REFUSED, FailureKind.OFFSETS_LOST);
-
-  /** The symptoms that say what to do about failures outside the worker. */
-  private static final Map<FailureKind, SymptomType> OUTAGES =
-      Map.of(
-          FailureKind.PROCESSOR_UNAVAILABLE, SymptomType.PROCESSOR_UNAVAILABLE,
-          FailureKind.TRANSPORT_LOST, SymptomType.KAFKA_UNREACHABLE,
-          FailureKind.COMMIT_IN_DOUBT, SymptomType.KAFKA_UNREACHABLE,
-          FailureKind.NOT_AUTHORIZED, SymptomType.NOT_AUTHORIZED,
-          FailureKind.MISCONFIGURED, SymptomType.MISCONFIGURED,
-          FailureKind.TOPIC_MISSING, SymptomType.TOPIC_MISSING,
-          FailureKind.INSTANCE_FENCED, SymptomType.IDENTITY_CONFLICT);
 
   private ProgressRules() {}
 
@@ -90,7 +67,7 @@ final class ProgressRules {
     var effect =
         "has committed nothing for %s while %s records are waiting, %s of them in %s"
             .formatted(StageEvidence.text(silence), lag, latest.lagOf(worst), worst);
-    return outage(evidence)
+    return SilenceCauses.outage(evidence)
         .map(
             outage ->
                 evidence.alert(
@@ -101,7 +78,7 @@ final class ProgressRules {
                     outage.pod(),
                     outage.detail() == null ? outage.cause() : outage.detail(),
                     effect,
-                    symptomOf(evidence, outage).orElseThrow().id()))
+                    SilenceCauses.symptomOf(evidence, outage).orElseThrow().id()))
         .orElseGet(
             () ->
                 evidence.alert(
@@ -109,30 +86,7 @@ final class ProgressRules {
                     lag.value(),
                     "stage %s %s. %s",
                     effect,
-                    dyingWorker(evidence)
-                        .map(worker -> causeOfDeaths(evidence, worker))
-                        .orElseGet(() -> causeOfSilence(evidence))));
-  }
-
-  /** The failure since the last commit, if it lies outside the worker, so that no restart helps. */
-  private static Optional<WorkerRecovery> outage(StageEvidence evidence) {
-    return evidence.freshReports().stream()
-        .flatMap(report -> WorkerRecovery.runningIn(report).stream())
-        .findFirst()
-        .or(() -> failureWithoutCommit(evidence).filter(last -> evidence.waits().isEmpty()))
-        .filter(failure -> symptomOf(evidence, failure).isPresent());
-  }
-
-  private static Optional<SymptomType> symptomOf(StageEvidence evidence, WorkerRecovery failure) {
-    if (ReportClassifier.isMissingMarker(failure.cause(), failure.detail())) {
-      return Optional.of(SymptomType.BLOCKED_BY_TRANSACTION);
-    }
-    return evidence
-        .stage()
-        .classifier()
-        .sinkFailure(failure.cause(), failure.detail())
-        .map(sink -> SymptomType.SINK_UNAVAILABLE)
-        .or(() -> Optional.ofNullable(failure.cause()).map(OUTAGES::get));
+                    SilenceCauses.describe(evidence)));
   }
 
   /** An input that is misspelled has no other symptom than that it stays empty. */
@@ -161,13 +115,13 @@ final class ProgressRules {
   private static Duration maxSilence(StageEvidence evidence) {
     var thresholds = evidence.thresholds();
     var allowed = thresholds.alerts().outputSilence();
-    if (dyingWorker(evidence).isPresent()) {
+    if (SilenceCauses.dyingWorker(evidence).isPresent()) {
       return allowed;
     }
     if (!evidence.hasStartedWorker() || allHaveJustStarted(evidence)) {
       allowed = Collections.max(List.of(allowed, MAX_START_TIME));
     }
-    return evidence.isProcessing() && failureWithoutCommit(evidence).isEmpty()
+    return evidence.isProcessing() && SilenceCauses.failureWithoutCommit(evidence).isEmpty()
         ? Collections.max(List.of(allowed, thresholds.maxPollInterval()))
         : allowed;
   }
@@ -175,7 +129,7 @@ final class ProgressRules {
   /** A pod that has waited minutes for its node still needs some seconds for its first commit. */
   private static boolean allHaveJustStarted(StageEvidence evidence) {
     var time = evidence.thresholds().alerts().outputSilence();
-    return failureWithoutCommit(evidence).isEmpty()
+    return SilenceCauses.failureWithoutCommit(evidence).isEmpty()
         && evidence.latest().workers().stream()
             .filter(WorkerObservation::hasStarted)
             .allMatch(
@@ -183,99 +137,6 @@ final class ProgressRules {
                     worker.restarts() == 0
                         && worker.report() != null
                         && !evidence.hasLasted(worker.report().startedAt(), time));
-  }
-
-  /** One death may be a kill from outside. After the second, the worker is not just starting. */
-  private static Optional<WorkerObservation> dyingWorker(StageEvidence evidence) {
-    boolean allRestart = evidence.allKeepRestarting();
-    return evidence.latest().workers().stream()
-        .filter(worker -> allRestart || evidence.window().deathsSinceCommit(worker.pod()) > 1)
-        .findFirst();
-  }
-
-  private static String causeOfDeaths(StageEvidence evidence, WorkerObservation worker) {
-    var pod = worker.pod();
-    var end = worker.lastEnd();
-    return "%s has crashed %s times in a row%s"
-        .formatted(
-            end.sidecar() == null ? pod : "Container " + end.sidecar() + " of " + pod,
-            Math.max(evidence.window().deathsSinceCommit(pod), evidence.window().deathsInARow(pod)),
-            end.isOutOfMemory()
-                ? " and is out of memory; increase "
-                    + ContainerEnd.memoryField(end.sidecar() != null)
-                : "; read " + evidence.stage().previousLogCommand(pod, end.sidecar()));
-  }
-
-  private static Optional<WorkerRecovery> failureWithoutCommit(StageEvidence evidence) {
-    return evidence
-        .recoveryWithoutCommit()
-        .filter(recovery -> !HARMLESS.contains(recovery.cause()));
-  }
-
-  private static String causeOfFailure(
-      StageEvidence evidence, String pod, FailureKind cause, String detail) {
-    return "%s reports: %s. The worker is retrying; if this persists, run %s"
-        .formatted(
-            pod,
-            detail == null ? cause : detail,
-            evidence.stage().restartCommand(evidence.pipelineName()));
-  }
-
-  private static String causeOfSilence(StageEvidence evidence) {
-    var reports = evidence.freshReports();
-    if (reports.isEmpty()) {
-      return "No worker has reported; see the WorkersNotReady condition";
-    }
-    var recovering = reports.stream().filter(report -> report.recovery() != null).findFirst();
-    if (recovering.isPresent()) {
-      var pod = recovering.get().pod();
-      var recovery = recovering.get().recovery();
-      return causeOfFailure(evidence, pod, recovery.cause(), recovery.detail());
-    }
-    return evidence.waits().entrySet().stream()
-        .findFirst()
-        .map(wait -> causeOfWait(wait.getKey(), wait.getValue()))
-        .or(
-            () ->
-                failureWithoutCommit(evidence)
-                    .map(last -> causeOfFailure(evidence, last.pod(), last.cause(), last.detail())))
-        .or(() -> longCall(evidence, reports.stream()))
-        .orElseGet(
-            () ->
-                "The workers report no error; inspect them with %s"
-                    .formatted(evidence.stage().logsCommand(reports.get(0).pod())));
-  }
-
-  /** Quotes the oldest long call of these workers. */
-  private static Optional<String> longCall(StageEvidence evidence, Stream<WorkerReport> reports) {
-    return reports
-        .flatMap(
-            report ->
-                report.diagnostics().problem(WorkerProblem.Kind.LONG_CALL).stream()
-                    .map(call -> Map.entry(report.pod(), call)))
-        .min(Map.Entry.comparingByValue(Comparator.comparing(WorkerProblem::since)))
-        .map(
-            oldest ->
-                "%s reports that %s; find out what it is waiting for with %s"
-                    .formatted(
-                        oldest.getKey(),
-                        oldest.getValue().detail(),
-                        evidence.stage().logsCommand(oldest.getKey())));
-  }
-
-  private static String causeOfWait(Partition partition, PartitionWait wait) {
-    if (WaitKind.of(wait) == WaitKind.OPEN_TRANSACTION) {
-      return "A transaction blocks %s; see the BlockedByTransaction condition".formatted(partition);
-    }
-    if (WaitKind.of(wait) == WaitKind.LEADER) {
-      return "The leader of " + partition + " is not responding; check the brokers";
-    }
-    return "A worker is blocked at offset %s of %s%s; see the %s condition"
-        .formatted(
-            wait.offset(),
-            partition,
-            wait.detail() == null ? "" : ": " + wait.detail(),
-            StageEvidence.symptomOf(wait).id());
   }
 
   static ObservedCondition partitionStalled(StageEvidence evidence) {
@@ -360,7 +221,9 @@ final class ProgressRules {
                 report ->
                     report.partitions().stream().map(Partition::of).anyMatch(partition::equals));
     var action =
-        longCall(evidence, owners).map(call -> ": " + call).orElse("; read the log of that worker");
+        SilenceCauses.longCall(evidence, owners)
+            .map(call -> ": " + call)
+            .orElse("; read the log of that worker");
     return evidence.latest().group().members().stream()
         .filter(member -> member.assignedPartitions().contains(partition))
         .findFirst()

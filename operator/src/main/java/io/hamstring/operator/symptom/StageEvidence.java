@@ -11,6 +11,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
+import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.ObservationWindow.StageCounters;
 import io.hamstring.operator.telemetry.Partition;
@@ -110,6 +111,15 @@ record StageEvidence(
         .filter(report -> report.recovery() != null)
         .filter(report -> Arrays.asList(causes).contains(report.recovery().cause()))
         .toList();
+  }
+
+  /**
+   * Whether a broker's answer, and not an outage, has failed the worker's latest transaction. An
+   * outage can begin before the worker's next attempt.
+   */
+  boolean isRefusedByKafka(WorkerReport report) {
+    return report.diagnostics().problem(WorkerProblem.Kind.TRANSACTION_REFUSED).isPresent()
+        && latest().cluster().state() != ClusterConnectivity.State.UNREACHABLE;
   }
 
   /** The recoveries of all workers from {@code cause}, also of those that do not run anymore. */

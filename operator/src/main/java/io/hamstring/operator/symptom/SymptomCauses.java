@@ -32,10 +32,18 @@ public final class SymptomCauses {
     return active.keySet().stream()
         .filter(other -> !(isOverload && OF_SINGLE_PARTITIONS.contains(other)))
         .filter(other -> explains(other, active.get(other), type))
+        .filter(other -> !isConsequenceOf(type, other, active))
         .map(cause -> causeOf(cause, active).orElse(cause))
         .min(
             Comparator.comparing(ProblemEffect.WAITING_RECORDS::includes)
                 .thenComparing(Comparator.naturalOrder()));
+  }
+
+  /** Workers that are unready because of their aborts do not explain those aborts. */
+  private static boolean isConsequenceOf(
+      SymptomType cause, SymptomType other, Map<SymptomType, ObservedCondition> active) {
+    return active.containsKey(cause)
+        && ProblemReason.explains(cause, active.get(cause).reason(), other);
   }
 
   /** Whether records wait with this reason, even if the rest of the stage continues. */

@@ -37,11 +37,11 @@ record WriteFailures(String pod, String detail, Duration lasted) {
     return of(report, false);
   }
 
-  /** The same, for a caller that knows whether Kafka answers the operator. */
-  static Optional<WriteFailures> of(WorkerReport report, boolean isKafkaDown) {
+  /** The same, for a caller that knows that Kafka is down or refuses the worker. */
+  static Optional<WriteFailures> of(WorkerReport report, boolean isKafkaFailing) {
     var running = report.recovery();
     if (report.diagnostics().problem(WorkerProblem.Kind.TRANSACTION_NOT_ENDED).isPresent()
-        || (running != null && !lacksAnswer(running.cause(), isKafkaDown))) {
+        || (running != null && !lacksAnswer(running.cause(), isKafkaFailing))) {
       return Optional.empty();
     }
     var earlier = inARow(report, running == null ? report.at() : running.since());

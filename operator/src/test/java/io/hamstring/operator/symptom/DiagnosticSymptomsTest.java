@@ -41,7 +41,8 @@ class DiagnosticSymptomsTest {
         "DEAD_LETTERS_WITHOUT_BODY",
         "LONG_CALL",
         "NO_BROKER_ANSWERS",
-        "TRANSACTION_NOT_ENDED"
+        "TRANSACTION_NOT_ENDED",
+        "TRANSACTION_REFUSED"
       })
   void problemOfWorkerIsReported(WorkerProblem.Kind kind) {
     assertThat(alertsOf(withProblem(kind)))

@@ -118,6 +118,13 @@ final class ProblemExamples {
       waitFor(
           60, worker().diagnostics(new Diagnostics(List.of(problem), List.of(), Duration.ZERO)));
     }
+    var refusal = new WorkerProblem(WorkerProblem.Kind.TRANSACTION_REFUSED, ERROR, T0);
+    waitFor(
+        60,
+        worker()
+            .at(60)
+            .recovering(FailureKind.TRANSPORT_LOST, 0, ERROR)
+            .diagnostics(new Diagnostics(List.of(refusal), List.of(), Duration.ZERO)));
     for (var reason : WaitReason.values()) {
       waitFor(60, worker().waiting(0, reason));
     }

@@ -113,9 +113,9 @@ class ProblemReasonTest {
   void noReasonExplainsItsOwnCause() {
     var order =
         List.of(
+            SymptomType.ABORTS_WHILE_LAG_GROWS,
             SymptomType.WORKERS_NOT_READY,
             SymptomType.INPUT_WITHOUT_OUTPUT,
-            SymptomType.ABORTS_WHILE_LAG_GROWS,
             SymptomType.PARTITION_STALLED,
             SymptomType.FALLING_BEHIND);
 

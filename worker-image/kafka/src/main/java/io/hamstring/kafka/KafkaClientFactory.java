@@ -212,7 +212,9 @@ public class KafkaClientFactory implements ClientFactory {
       if (KafkaErrorClassifier.isTimeout(failure)) {
         writeProblems.timedOut();
       }
-      throw authorizationHints().toFailedCall(KafkaOperation.OPEN_PRODUCER, failure);
+      var failed = authorizationHints().toFailedCall(KafkaOperation.OPEN_PRODUCER, failure);
+      writeProblems.transactionFailed(failed);
+      throw failed;
     }
   }
 

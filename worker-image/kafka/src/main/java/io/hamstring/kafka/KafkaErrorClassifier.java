@@ -28,6 +28,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -185,6 +186,16 @@ final class KafkaErrorClassifier {
 
   static boolean isUnknownTransactionalId(Throwable failure) {
     return failure instanceof TransactionalIdNotFoundException;
+  }
+
+  /**
+   * Whether the origin of the failure is a broker's final answer. The client also uses {@link
+   * TransactionAbortableException} to wrap a timeout, so only the innermost cause counts.
+   */
+  static boolean isRefusal(Throwable failure) {
+    var causes = causeChain(failure);
+    var origin = causes.get(causes.size() - 1);
+    return origin instanceof ApiException && !(origin instanceof RetriableException);
   }
 
   /** Whether the failure is a timeout without a more specific cause. */

@@ -194,6 +194,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
       writeProblems.throttledFor((double) throttleTime.metricValue());
     }
     call(KafkaOperation.COMMIT, () -> retries.run(producer::commitTransaction));
+    writeProblems.transactionCommitted();
   }
 
   @Override
@@ -241,6 +242,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
     if (failure.kind() == FailureKind.TRANSPORT_LOST) {
       writeProblems.timedOut();
     }
+    writeProblems.transactionFailed(failure);
     return failure;
   }
 
@@ -249,7 +251,9 @@ final class KafkaTransactionalProducer implements ProducerClient {
     try {
       request.run();
     } catch (RuntimeException failure) {
-      throw diagnosed(toFailedCall(operation, failure));
+      var failed = toFailedCall(operation, failure);
+      // A failed abort only follows from the failure that was diagnosed before it.
+      throw operation == KafkaOperation.ABORT ? failed : diagnosed(failed);
     }
   }
 

@@ -1,7 +1,9 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerProblem.Kind;
+import io.hamstring.recovery.client.KafkaCallException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +58,22 @@ final class WriteProblems {
     missingReplicas
         .get()
         .ifPresent(detail -> observe(Kind.TOO_FEW_IN_SYNC_REPLICAS, detail, FAILURE_VALID_FOR));
+  }
+
+  /** Tells a broker's refusal from an outage, which have the same recovery. */
+  void transactionFailed(KafkaCallException failure) {
+    boolean looksLikeOutage =
+        failure.kind() == FailureKind.TRANSPORT_LOST
+            || failure.kind() == FailureKind.COMMIT_IN_DOUBT;
+    if (looksLikeOutage && KafkaErrorClassifier.isRefusal(failure)) {
+      observe(Kind.TRANSACTION_REFUSED, failure.getMessage(), FAILURE_VALID_FOR);
+    } else {
+      observations.remove(Kind.TRANSACTION_REFUSED);
+    }
+  }
+
+  void transactionCommitted() {
+    observations.remove(Kind.TRANSACTION_REFUSED);
   }
 
   void recordsDelivered() {

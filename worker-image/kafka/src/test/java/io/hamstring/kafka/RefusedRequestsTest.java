@@ -7,6 +7,7 @@ import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerRelay;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerProblem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -56,6 +57,27 @@ class RefusedRequestsTest {
     System.out.printf("%s: %s requests in %d s%n", api, refusals, loading.toSeconds());
     assertThat(kafka.values(output)).containsExactly("a");
     assertThat(refusals.longValue()).isBetween(1L, 40 + 20 * loading.toSeconds());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PRODUCE", "TXN_OFFSET_COMMIT", "END_TXN"})
+  void abortableTransactionIsReportedAsRefusedUntilTheNextCommit(ApiKeys api, TestKafka kafka)
+      throws IOException {
+    var output = kafka.createTopic(1);
+    try (var relay = refusing(kafka, api, Errors.TRANSACTION_ABORTABLE, PATIENCE);
+        var copy = copy(kafka, relay, output, Map.of())) {
+      var report = await().atMost(PATIENCE).until(copy::report, one -> one.counters().aborts() > 1);
+
+      assertThat(report.diagnostics().problem(WorkerProblem.Kind.TRANSACTION_REFUSED))
+          .as("%s", report)
+          .hasValueSatisfying(
+              problem -> assertThat(problem.detail()).contains("TransactionAbortableException"));
+
+      firstRefusalAt -= PATIENCE.toNanos();
+      await().atMost(PATIENCE).until(() -> copy.report().counters().recordsIn() == 1);
+      assertThat(copy.report().diagnostics().problems()).isEmpty();
+    }
+    assertThat(kafka.values(output)).containsExactly("a");
   }
 
   @Test

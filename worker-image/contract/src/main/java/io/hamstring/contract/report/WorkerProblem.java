@@ -49,6 +49,12 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      * A call has run for ten seconds or more, which need not be a fault. The detail has its age and
      * its top frames.
      */
-    LONG_CALL
+    LONG_CALL,
+    /**
+     * A broker answered the latest transaction with an error that a new attempt may resolve, such
+     * as {@code TRANSACTION_ABORTABLE}. The worker recovers as from an outage, although Kafka is
+     * reachable. It ends with the next commit, or with a write that fails in another way.
+     */
+    TRANSACTION_REFUSED
   }
 }
