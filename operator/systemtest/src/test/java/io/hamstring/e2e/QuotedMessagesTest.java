@@ -39,6 +39,7 @@ class QuotedMessagesTest {
       Set.of(
           "Cannot change principals",
           "double precision",
+          "Event loop is closed",
           "exec format error",
           "Name Error",
           "No such name",
