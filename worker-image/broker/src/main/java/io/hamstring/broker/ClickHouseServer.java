@@ -36,6 +36,7 @@ public final class ClickHouseServer extends ServerProcess {
   private final Path folder;
   private final String password;
   private final Map<String, String> tableSettings = new TreeMap<>();
+  private final Map<String, String> passwords = new TreeMap<>();
   private final int[] ports = freePorts(2);
   private Path certificate;
   private Path key;
@@ -49,6 +50,15 @@ public final class ClickHouseServer extends ServerProcess {
   public ClickHouseServer(Path folder, String password) {
     this.folder = folder.toAbsolutePath();
     this.password = password;
+    passwords.put(USER, password);
+  }
+
+  /**
+   * Adds a user before the start. The name must be an XML name, whose only prefix can be "team:".
+   */
+  public ClickHouseServer withUser(String name, String userPassword) {
+    passwords.put(name, userPassword);
+    return this;
   }
 
   /** Adds a setting for all tables, such as {@code parts_to_throw_insert}, before the start. */
@@ -133,20 +143,27 @@ public final class ClickHouseServer extends ServerProcess {
         </yandex>
         """
             .formatted(folder, ports[0], certificate == null ? "" : tls, tables));
+    var user =
+        """
+        <%s><password><![CDATA[%s]]></password><networks><ip>127.0.0.1</ip></networks>
+          <profile>default</profile><quota>default</quota></%1$s>
+        """;
+    var users =
+        passwords.entrySet().stream()
+            .map(login -> user.formatted(login.getKey(), login.getValue()))
+            .collect(Collectors.joining());
     Files.writeString(
         folder.resolve("users.xml"),
         """
         <yandex>
           <profiles><default><max_memory_usage>1000000000</max_memory_usage></default></profiles>
-          <users><default><password><![CDATA[%s]]></password>
-            <networks><ip>127.0.0.1</ip></networks>
-            <profile>default</profile><quota>default</quota></default></users>
+          <users xmlns:team="urn:team">%s</users>
           <quotas><default><interval><duration>3600</duration><queries>0</queries><errors>0</errors>
             <result_rows>0</result_rows><read_rows>0</read_rows>
             <execution_time>0</execution_time></interval></default></quotas>
         </yandex>
         """
-            .formatted(password));
+            .formatted(users));
   }
 
   /** Runs a query and returns the result without the last line break. */

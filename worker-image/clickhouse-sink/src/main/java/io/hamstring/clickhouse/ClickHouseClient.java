@@ -21,7 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -68,13 +68,10 @@ final class ClickHouseClient {
 
   /** Reads the password and the certificates again, so that a corrected Secret needs no restart. */
   void reconnect() throws ProcessorUnavailableException {
-    var headers = new HashMap<String, String>();
-    headers.put(
-        "X-ClickHouse-User",
-        settings.usernameFile() == null ? settings.username() : secret(settings.usernameFile()));
-    if (settings.passwordFile() != null) {
-      headers.put("X-ClickHouse-Key", secret(settings.passwordFile()));
-    }
+    var headers =
+        loginHeaders(
+            settings.usernameFile() == null ? settings.username() : secret(settings.usernameFile()),
+            settings.passwordFile() == null ? "" : secret(settings.passwordFile()));
     var certificates = new StringBuilder();
     for (var file : settings.certificateFiles()) {
       certificates.append(secret(file)).append('\n');
@@ -87,6 +84,27 @@ final class ClickHouseClient {
         || !current.certificates.equals(trusted)) {
       session = new Session(newClient(trusted), headers, trusted);
     }
+  }
+
+  /**
+   * Basic authentication can carry any text except a colon in the user name. ClickHouse's own
+   * headers allow the colon, but only ASCII.
+   */
+  private static Map<String, String> loginHeaders(String user, String password)
+      throws ProcessorUnavailableException {
+    if (!user.contains(":")) {
+      var login = (user.isBlank() ? "default" : user.strip()) + ":" + password;
+      return Map.of(
+          "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+    }
+    if (!HttpClients.isHeaderValue(user) || !HttpClients.isHeaderValue(password)) {
+      throw unavailable(
+          MISCONFIGURED,
+          "if the user name contains a colon, the name and the password must each be one line of"
+              + " ASCII text; change spec.monitoring.clickhouse.username or passwordSecret",
+          null);
+    }
+    return Map.of("X-ClickHouse-User", user, "X-ClickHouse-Key", password);
   }
 
   private HttpClient newClient(String certificates) throws ProcessorUnavailableException {

@@ -16,4 +16,12 @@ public final class HttpClients {
         .version(HttpClient.Version.HTTP_1_1)
         .followRedirects(HttpClient.Redirect.NEVER);
   }
+
+  /**
+   * Whether the client sends this header value unchanged. It replaces some other characters with a
+   * question mark, and refuses the rest with an exception that quotes the whole value.
+   */
+  public static boolean isHeaderValue(String value) {
+    return value.chars().allMatch(c -> c == '\t' || c >= ' ' && c <= '~');
+  }
 }
