@@ -2,6 +2,7 @@ package io.hamstring.dns.alerter;
 
 import io.hamstring.contract.settings.ConfigSection;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +45,9 @@ public record AlerterSettings(
       AlertFormat format,
       boolean giveUpOnBadRequest) {
 
+    static final String URL_RULE =
+        "that begins with http:// or https://; percent-encode any spaces, quotes and line breaks";
+
     private static final Pattern PROXY = Pattern.compile("http://[\\w.:\\[\\]-]+:\\d{1,5}/?");
     private static final int MAX_PORT = 65_535;
 
@@ -81,12 +85,16 @@ public record AlerterSettings(
     }
 
     static URI url(String text) {
-      var url = URI.create(text);
-      var scheme = String.valueOf(url.getScheme());
-      if (url.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
-        throw new IllegalArgumentException("must be a URL that begins with http:// or https://");
+      try {
+        var url = new URI(text);
+        var scheme = String.valueOf(url.getScheme());
+        if (url.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) {
+          return url;
+        }
+      } catch (URISyntaxException malformed) {
+        // Its message quotes the URL, which often contains a token.
       }
-      return url;
+      throw new IllegalArgumentException("must be a URL " + URL_RULE);
     }
   }
 

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -45,6 +46,9 @@ final class WebhookClient {
   private static final int MIN_SECRET_LENGTH = 6;
 
   private static final int MIN_SECRET_SEGMENT_LENGTH = 20;
+
+  /** Characters that change when a response quotes them in JSON or HTML. */
+  private static final Pattern ESCAPED_IN_RESPONSES = Pattern.compile("[\"'\\\\<>&\t]");
 
   private final Webhook webhook;
   private final Path secretsFolder;
@@ -142,16 +146,14 @@ final class WebhookClient {
     }
     if (webhook.authorizationFile() != null) {
       var authorization = secret(webhook.authorizationFile());
-      try {
-        builder.header("Authorization", authorization);
-      } catch (IllegalArgumentException invalid) {
-        // The message of the cause would contain the secret.
+      if (!HttpClients.isHeaderValue(authorization)) {
         throw new ProcessorUnavailableException(
             "the Secret of "
                 + ReportPhrase.WEBHOOK_SETTING.text()
                 + "authorization must contain one line of ASCII text",
             null);
       }
+      builder.header("Authorization", authorization);
     }
     return builder.build();
   }
@@ -210,30 +212,39 @@ final class WebhookClient {
     }
   }
 
-  /** The parts of a request that may be secret. */
+  /** The parts of a request that may be secret, in the forms in which a response may echo them. */
   private static List<String> secretsOf(HttpRequest request) {
-    var path = request.uri().getRawPath();
-    var query = Objects.requireNonNullElse(request.uri().getRawQuery(), "");
+    var sent = URI.create(request.uri().toASCIIString());
     var authorization = request.headers().firstValue("Authorization").orElse("");
+    var token = authorization.substring(authorization.indexOf(' ') + 1);
     return Stream.of(
-            Stream.of(path, authorization.substring(authorization.indexOf(' ') + 1)),
-            Stream.of(path.split("/")).filter(part -> part.length() >= MIN_SECRET_SEGMENT_LENGTH),
-            Stream.of(query.split("&")).map(pair -> pair.substring(pair.indexOf('=') + 1)))
+            Stream.of(token),
+            secretsOf(sent.getRawPath(), sent.getRawQuery()),
+            secretsOf(sent.getPath(), sent.getQuery()),
+            ESCAPED_IN_RESPONSES.splitAsStream(token))
         .flatMap(parts -> parts)
         .filter(part -> part.length() >= MIN_SECRET_LENGTH)
         .toList();
+  }
+
+  private static Stream<String> secretsOf(String path, String query) {
+    return Stream.of(
+            Stream.of(path),
+            Stream.of(path.split("/")).filter(part -> part.length() >= MIN_SECRET_SEGMENT_LENGTH),
+            Stream.of(Objects.requireNonNullElse(query, "").split("&"))
+                .map(pair -> pair.substring(pair.indexOf('=') + 1)))
+        .flatMap(parts -> parts);
   }
 
   private URI secretUrl() throws ProcessorUnavailableException {
     try {
       return Webhook.url(secret(webhook.urlFile()));
     } catch (IllegalArgumentException invalid) {
-      // The message of the cause would contain the secret.
       throw new ProcessorUnavailableException(
           "the Secret of "
               + ReportPhrase.WEBHOOK_SETTING.text()
-              + "url does not contain a URL that begins with http:// or"
-              + " https://",
+              + "url does not contain a URL "
+              + Webhook.URL_RULE,
           null);
     }
   }

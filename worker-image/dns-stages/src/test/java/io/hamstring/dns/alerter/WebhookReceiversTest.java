@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -116,11 +117,53 @@ class WebhookReceiversTest {
         .hasSizeLessThan(300);
   }
 
-  @Test
-  void anAuthorizationOfTwoLinesIsNotTheFaultOfTheAlert() throws Exception {
-    Files.writeString(folder.resolve("authorization"), "Bearer\npassword");
+  @ParameterizedTest
+  @ValueSource(strings = {"Bearer\nhunter2", "Bearer hunter2€", "Bearer hunter2ü"})
+  void anAuthorizationThatNoHeaderCanCarryIsNotTheFaultOfTheAlert(String value) throws Exception {
+    Files.writeString(folder.resolve("authorization"), value);
 
-    assertUnavailable(client(Map.of("authorizationFile", "authorization")), "one line");
+    assertUnavailable(
+        client(Map.of("authorizationFile", "authorization")),
+        "config.webhook.authorization must contain one line of ASCII text");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void anAuthorizationWithQuotesIsSentAndHiddenEvenIfTheResponseEscapesIt() throws Exception {
+    var authorization = "Token token=\"hunter2\", realm='a'";
+    Files.writeString(folder.resolve("authorization"), authorization);
+    reply = new Reply(401, "{\"got\":\"Token token=\\\"hunter2\\\", realm='a'\"}", null);
+
+    assertUnavailable(client(Map.of("authorizationFile", "authorization")), "status 401");
+    assertThat(requests.get(0).getRequestHeaders().getFirst("Authorization"))
+        .isEqualTo(authorization);
+  }
+
+  @Test
+  void aNonAsciiUrlIsSentEncodedAndHiddenInBothForms() {
+    reply = new Reply(404, "no hook hunter2%E2%82%AC or hunter2€", null);
+
+    assertUnavailable(
+        client(Map.of("url", address("http") + "/hooks?token=hunter2€")), "no hook *** or ***");
+    assertThat(requests.get(0).getRequestURI()).hasToString("/hooks?token=hunter2%E2%82%AC");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"", " a", "\na", "%"})
+  void aMalformedUrlIsNamedButNotShown(String end) throws Exception {
+    var url = address("http") + "/hooks?token=hunter2" + end;
+    Files.writeString(folder.resolve("url"), url);
+
+    client(Map.of("url", url));
+
+    assertThat(problems)
+        .singleElement()
+        .asString()
+        .startsWith("config.webhook.url: ")
+        .contains("percent-encode")
+        .doesNotContain("hunter2");
+    var config = ConfigSection.at("config", Map.of("webhook", Map.of("urlFile", "url")), problems);
+    assertUnavailable(client(config), "percent-encode");
   }
 
   @ParameterizedTest
@@ -289,7 +332,10 @@ class WebhookReceiversTest {
     var webhook = new HashMap<String, Object>(settings);
     webhook.putIfAbsent("url", address("http") + "/hooks/T0/B0?token=abcdef");
     webhook.put("timeout", "1m");
-    var config = ConfigSection.at("config", Map.of("webhook", webhook), problems);
+    return client(ConfigSection.at("config", Map.of("webhook", webhook), problems));
+  }
+
+  private WebhookClient client(ConfigSection config) {
     return new WebhookClient(
         AlerterSettings.of(config).webhook().orElseThrow(),
         folder,
@@ -304,6 +350,9 @@ class WebhookReceiversTest {
   private static void assertUnavailable(WebhookClient client, String message) {
     assertThatThrownBy(() -> post(client))
         .isInstanceOf(ProcessorUnavailableException.class)
-        .hasMessageContaining(message);
+        .hasMessageContaining(message)
+        .extracting(Throwables::getStackTrace)
+        .asString()
+        .doesNotContain("hunter2");
   }
 }
