@@ -2,6 +2,7 @@ package io.hamstring.jdbc;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.hamstring.support.Json;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -45,8 +46,10 @@ final class JsonFields {
 
   /**
    * The values for {@link Dialect#bind} by path; empty if the bytes are no JSON object or array.
+   *
+   * @throws StreamConstraintsException if the document exceeds a limit of the parser
    */
-  Optional<Map<List<String>, Object>> read(byte[] document) {
+  Optional<Map<List<String>, Object>> read(byte[] document) throws StreamConstraintsException {
     try (var json = Json.documentParser(document)) {
       if (json.nextToken() == null || !json.currentToken().isStructStart()) {
         return Optional.empty();
@@ -54,6 +57,8 @@ final class JsonFields {
       var values = new HashMap<List<String>, Object>();
       readParts(json, values);
       return json.nextToken() == null ? Optional.of(values) : Optional.empty();
+    } catch (StreamConstraintsException overLimit) {
+      throw overLimit;
     } catch (IOException | NumberFormatException notJson) {
       return Optional.empty();
     }

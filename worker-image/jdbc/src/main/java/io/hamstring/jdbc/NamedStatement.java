@@ -2,7 +2,9 @@ package io.hamstring.jdbc;
 
 import io.hamstring.jdbc.Parameter.Source;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +17,9 @@ import java.util.stream.Stream;
  */
 record NamedStatement(String sql, List<Parameter> parameters) {
 
+  /** The characters to inspect after a parameter: a hyphen and one code point. */
+  private static final int LOOK_AHEAD = 3;
+
   private static final String FIELD = "\\.(?:(\\w++)|\"([^\"]++)\")";
   private static final Pattern FIELDS = Pattern.compile(FIELD, Pattern.UNICODE_CHARACTER_CLASS);
 
@@ -22,18 +27,22 @@ record NamedStatement(String sql, List<Parameter> parameters) {
       Pattern.compile(
           String.join(
               "|",
-              "(?<comment>--[^\\n]*+|/\\*.*?\\*/)",
+              "--[^\\n]*+",
+              "(?<opener>/\\*|(?<![\\w$])\\$(?:[A-Za-z_]\\w*+)?\\$)",
               "(?<!\\w)[Ee]'(?:[^'\\\\]++|\\\\.|'')*+'",
               "'[^']*+'",
               "\"[^\"]*+\"",
               "`[^`]*+`",
-              "(?<![\\w$])(?<tag>\\$(?:[A-Za-z_]\\w*+)?\\$).*?\\k<tag>",
               "::",
               "\\?\\?",
               ":(?<source>[A-Za-z_]\\w*+)(?<path>(?:" + FIELD + ")*+)(?<optional>\\?)?",
               "(?<![\\w$])\\$(?:\\d++|\\{)",
               "\\S"),
           Pattern.DOTALL | Pattern.UNICODE_CHARACTER_CLASS);
+
+  /** The ends of block comments and dollar quotes. They can overlap, as in {@code $a$b$}. */
+  private static final Pattern CLOSERS =
+      Pattern.compile("(?=(\\*/|\\$\\w*+\\$))", Pattern.UNICODE_CHARACTER_CLASS);
 
   /** A text that is nothing but a parameter was meant as one. */
   private static final Pattern QUOTED_PARAMETER =
@@ -52,31 +61,55 @@ record NamedStatement(String sql, List<Parameter> parameters) {
   static NamedStatement parse(String text) {
     var sql = new StringBuilder();
     var parameters = new ArrayList<Parameter>();
-    var token = TOKENS.matcher(text);
+    var match = TOKENS.matcher(text);
+    var lastClosers = lastClosers(text);
     boolean hasEnded = false;
     int depth = 0;
-    while (depth >= 0 && token.find()) {
-      if (hasEnded && token.group("comment") == null) {
+    int end = 0;
+    while (depth >= 0 && match.find(end)) {
+      sql.append(text, end, match.start());
+      end = endOfToken(match, text, lastClosers);
+      var token = text.substring(match.start(), end);
+      if (hasEnded && !token.startsWith("--") && !token.startsWith("/*")) {
         throw new IllegalArgumentException(
             "must be one statement; combine several with WITH, or call a procedure");
       }
-      if (token.group("source") != null) {
-        parameters.add(parameterOf(token));
-        requireEnded(token.group(), text.substring(token.end()));
-        token.appendReplacement(sql, "?");
-      } else if (token.group().equals(";")) {
+      if (match.group("source") != null) {
+        parameters.add(parameterOf(match));
+        requireEnded(token, text.substring(end, Math.min(text.length(), end + LOOK_AHEAD)));
+        sql.append('?');
+      } else if (token.equals(";")) {
         hasEnded = true;
-        token.appendReplacement(sql, "");
-      } else if (token.group().matches("[()]")) {
-        depth += token.group().equals("(") ? 1 : -1;
       } else {
-        requireValid(token.group());
+        depth += token.equals("(") ? 1 : token.equals(")") ? -1 : 0;
+        requireValid(token);
+        sql.append(token);
       }
     }
     if (depth != 0) {
       throw new IllegalArgumentException("has parentheses that do not match");
     }
-    return new NamedStatement(token.appendTail(sql).toString().strip(), List.copyOf(parameters));
+    sql.append(text, end, text.length());
+    return new NamedStatement(sql.toString().strip(), List.copyOf(parameters));
+  }
+
+  /** The last position of each closer, so that no unclosed opener causes a scan of the rest. */
+  private static Map<String, Integer> lastClosers(String text) {
+    var positions = new HashMap<String, Integer>();
+    CLOSERS.matcher(text).results().forEach(found -> positions.put(found.group(1), found.start()));
+    return positions;
+  }
+
+  /** An opener without a closer is ordinary text, as in the MySQL identifier {@code $a$}. */
+  private static int endOfToken(Matcher match, String text, Map<String, Integer> lastClosers) {
+    var opener = match.group("opener");
+    if (opener == null) {
+      return match.end();
+    }
+    var closer = opener.equals("/*") ? "*/" : opener;
+    return lastClosers.getOrDefault(closer, -1) < match.end()
+        ? match.start() + 1
+        : text.indexOf(closer, match.end()) + closer.length();
   }
 
   private static void requireValid(String token) {

@@ -2,7 +2,9 @@ package io.hamstring.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.support.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
@@ -99,14 +101,24 @@ final class RecordValues {
   }
 
   private static Map<List<String>, Object> parse(byte[] bytes, JsonFields fields, String part) {
-    return bytes == null
-        ? Map.of()
-        : fields
-            .read(bytes)
-            .orElseThrow(
-                () ->
-                    new InvalidRecordException(
-                        "the " + part + " is no JSON object or array" + formatHint(bytes, part)));
+    if (bytes == null) {
+      return Map.of();
+    }
+    try {
+      return fields
+          .read(bytes)
+          .orElseThrow(
+              () ->
+                  new InvalidRecordException(
+                      "the " + part + " is no JSON object or array" + formatHint(bytes, part)));
+    } catch (StreamConstraintsException overLimit) {
+      var limit = overLimit.getOriginalMessage();
+      throw new InvalidRecordException(
+          limit.contains("nesting depth")
+              ? "the %s is JSON that is nested deeper than the limit of %d levels"
+                  .formatted(part, Json.DOCUMENT_DEPTH)
+              : "the %s is JSON that exceeds a limit: %s".formatted(part, limit));
+    }
   }
 
   private Object header(Parameter parameter) {

@@ -50,7 +50,7 @@ record SqlStageSettings(
       Pattern.compile("(?i)jdbc:(postgres*(ql)?|psql|pg):");
 
   private static final Pattern PASSWORD_IN_URL =
-      Pattern.compile("(?i)[?&;](ssl)?(password|pwd)=|//[^/?;]*:[^/?;]*@");
+      Pattern.compile("(?i)[?&;](ssl)?(password|pwd)=|//[^/?;:]*+:[^/?;@]*+@");
 
   private static final Pattern OWN_PREPARATION =
       Pattern.compile(

@@ -3,12 +3,16 @@ package io.hamstring.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NamedStatementTest {
 
@@ -27,6 +31,8 @@ class NamedStatementTest {
           SELECT E'\\':key', '\\', :key          => SELECT E'\\':key', '\\', ?
           SELECT $a$ $$ ' :key; $a$, $$?$$, :key => SELECT $a$ $$ ' :key; $a$, $$?$$, ?
           SELECT /* it's :key? */ :key; -- ';'   => SELECT /* it's :key? */ ? -- ';'
+          SELECT /*/ :key */ :id, $a$b$a$ :key   => SELECT /*/ :key */ ?, $a$b$a$ ?
+          SELECT $a$, $b$ :key $b$, :id /* :key  => SELECT $a$, $b$ :key $b$, ? /* ?
           SELECT a[1:2], b ?? 'c', f(d := :id)   => SELECT a[1:2], b ?? 'c', f(d := ?)
           """)
   void onlyParametersAreReplaced(String text, String sql) {
@@ -135,6 +141,44 @@ class NamedStatementTest {
     assertThat(parameters.stream().map(values::of))
         .containsExactly(
             "[1.10,12345678901234567890,\"ü\"]", new BigDecimal("1.10"), large, large, null, 2L);
+  }
+
+  /** A parser that rescans the rest of the text for each unit would take many minutes. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/* ", "$t%d$ ", ":id+", ":id-", "E'' ", "--\n"})
+  void aLongStatementIsParsedInOnePass(String unit) {
+    var text = new StringBuilder();
+    for (int i = 0; text.length() < 2_000_000; i++) {
+      text.append(unit.replace("%d", Integer.toString(i))).append("        ");
+    }
+
+    var statement =
+        assertTimeoutPreemptively(
+            Duration.ofSeconds(30), () -> NamedStatement.parse(text + ":key"));
+
+    assertThat(statement.sql().equals(text.toString().replace(":id", "?") + "?")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {":value.a", ":value.b", ":value.b.0"})
+  void jsonThatIsNestedTooDeeplyNamesTheLimit(String parameter) {
+    IntFunction<Payment> nested =
+        depth ->
+            Payment.of(0, "{\"a\":1,\"b\":" + "[".repeat(depth - 1) + "]".repeat(depth - 1) + "}");
+
+    assertThat(valueOf(parameter, nested.apply(200))).isNotNull();
+    assertThatThrownBy(() -> valueOf(parameter, nested.apply(201)))
+        .isInstanceOf(InvalidRecordException.class)
+        .hasMessage("the value is JSON that is nested deeper than the limit of 200 levels");
+  }
+
+  @Test
+  void jsonThatExceedsAnotherLimitIsNotCalledInvalid() {
+    var payment = Payment.of(0, "{\"a\":" + "1".repeat(1_001) + "}");
+
+    assertThatThrownBy(() -> valueOf(":value.a", payment))
+        .isInstanceOf(InvalidRecordException.class)
+        .hasMessageContainingAll("the value is JSON that exceeds a limit", "1000");
   }
 
   @Test

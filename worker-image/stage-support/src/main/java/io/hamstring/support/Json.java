@@ -32,8 +32,11 @@ public final class Json {
    */
   public static final int LINE_DEPTH = 100;
 
+  /** The maximum nesting of any other document. */
+  public static final int DOCUMENT_DEPTH = 2 * LINE_DEPTH;
+
   private static final ObjectMapper LINES = mapper(LINE_DEPTH);
-  private static final ObjectMapper DOCUMENTS = mapper(2 * LINE_DEPTH);
+  private static final ObjectMapper DOCUMENTS = mapper(DOCUMENT_DEPTH);
 
   private Json() {}
 
