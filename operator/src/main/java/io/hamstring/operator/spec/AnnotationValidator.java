@@ -42,7 +42,7 @@ record AnnotationValidator(PipelineAnnotations annotations, Optional<Pipeline> p
 
   private Stream<SpecProblem> problemsOf(String key) {
     var path = "annotation " + key;
-    var entries = annotations.entries(key).stream().filter(entry -> !entry.isEmpty());
+    var entries = annotations.entries(key).stream();
     return switch (key) {
       case PAUSE ->
           check(

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -50,6 +51,9 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
           "max.block.ms", "use spec.timeouts.transactionApi",
           "delivery.timeout.ms", "use spec.timeouts.message",
           "request.timeout.ms", "use spec.timeouts.message; it is half of that");
+
+  /** Kafka splits a list in time that is quadratic in the length of such a gap. */
+  private static final Pattern LONG_GAP = Pattern.compile("(?<!\\s)\\s{257}");
 
   private static final Map<GroupProtocol, Map<String, String>> RESERVED_BY_PROTOCOL =
       Map.of(
@@ -137,6 +141,11 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
               } else if (key == null) {
                 problems.warn(field, "is not a Kafka client setting");
                 settings.put(name, value);
+              } else if (key.type == ConfigDef.Type.LIST && LONG_GAP.matcher(value).find()) {
+                problems.add(
+                    field,
+                    "contains more than 256 consecutive whitespace characters",
+                    "remove them");
               } else if (isValid(key, value)) {
                 settings.put(name, value);
               } else {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Annotations of a pipeline with which users control the operator. */
 public record PipelineAnnotations(Map<String, String> annotations) {
@@ -89,7 +89,10 @@ public record PipelineAnnotations(Map<String, String> annotations) {
   }
 
   List<String> entries(String annotation) {
-    return List.of(annotations.getOrDefault(annotation, "").split("\\s*,\\s*"));
+    return Stream.of(annotations.getOrDefault(annotation, "").split(","))
+        .map(String::strip)
+        .filter(entry -> !entry.isEmpty())
+        .toList();
   }
 
   /** Whether a rollout of this stage stops an old worker first. */
@@ -99,9 +102,7 @@ public record PipelineAnnotations(Map<String, String> annotations) {
   }
 
   private Set<String> membersToRemove() {
-    return entries(REMOVE_MEMBERS).stream()
-        .filter(member -> !member.isEmpty())
-        .collect(Collectors.toCollection(TreeSet::new));
+    return new TreeSet<>(entries(REMOVE_MEMBERS));
   }
 
   /** Warnings about unknown keys and malformed values. The pipeline is empty if it is invalid. */

@@ -30,6 +30,9 @@ import java.util.function.Function;
 /** Parses and checks the pod settings in a spec. */
 final class PodTemplateParser {
 
+  /** Parsing a number takes quadratic time. */
+  private static final int MAX_QUANTITY_LENGTH = 100;
+
   private static final ObjectMapper STRICT =
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -218,7 +221,9 @@ final class PodTemplateParser {
 
     private static boolean isValid(Quantity quantity) {
       try {
-        return quantity != null && quantity.getNumericalAmount().signum() >= 0;
+        return quantity != null
+            && quantity.toString().length() <= MAX_QUANTITY_LENGTH
+            && quantity.getNumericalAmount().signum() >= 0;
       } catch (IllegalArgumentException noQuantity) {
         return false;
       }

@@ -85,7 +85,9 @@ final class CustomSchema {
       var supported = ": supported values: " + schema.get("enum");
       errors.add(new FieldError(path, Kind.OTHER, "Unsupported value: " + value + supported));
     }
-    if (!Pattern.compile(schema.path("pattern").asText()).matcher(value.asText()).find()) {
+    // A pattern with a repeated group would overflow the stack on a value that is far too long.
+    if (value.asText().length() <= schema.path("maxLength").asInt(Integer.MAX_VALUE)
+        && !Pattern.compile(schema.path("pattern").asText()).matcher(value.asText()).find()) {
       addInvalid(path, Kind.PATTERN, value + ": should match " + schema.get("pattern"));
     }
     checkRange(path, value.asDouble(), schema.get("minimum"), schema.get("maximum"));

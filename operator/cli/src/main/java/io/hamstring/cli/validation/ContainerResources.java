@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class ContainerResources {
 
   private static final Pattern QUANTITY =
-      Pattern.compile("\\+?(\\d+\\.?\\d*|\\.\\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\\d{1,2})?");
+      Pattern.compile(
+          "\\+?(\\d{1,50}(?:\\.\\d{0,50})?|\\.\\d{1,50})([KMGTPE]i|[numkMGTPE]|[eE][+-]?\\d{1,2})?");
 
   private record Field(String path, JsonNode value) {
 

@@ -203,7 +203,9 @@ public final class LogLineRules {
 
   private static Pattern pattern(String pattern) {
     try {
-      return Pattern.compile(pattern);
+      // The first alternative never matches. Without it, Java prepares a search table for a leading
+      // literal, which takes quadratic time.
+      return Pattern.compile("(?!)|" + pattern);
     } catch (PatternSyntaxException wrong) {
       throw new IllegalArgumentException(
           "'" + pattern + "' is not a regular expression: " + wrong.getDescription(), wrong);
