@@ -25,7 +25,8 @@ public enum Release {
   SIXTH("e1d08bc8"),
   SEVENTH("72e81e18"),
   EIGHTH("5ad05b9d"),
-  NINTH("fb91b753");
+  NINTH("fb91b753"),
+  TENTH("ec9e55dd");
 
   private final Path folder;
 

@@ -24,7 +24,8 @@ class ReleasedOffsetsTest {
         "/released/e1d08bc8/offsets.csv",
         "/released/72e81e18/offsets.csv",
         "/released/5ad05b9d/offsets.csv",
-        "/released/fb91b753/offsets.csv"
+        "/released/fb91b753/offsets.csv",
+        "/released/ec9e55dd/offsets.csv"
       })
   void noKeyIsLost(String situation, long offset, String metadata) {
     var written = committedByNextOwner(offset, metadata);

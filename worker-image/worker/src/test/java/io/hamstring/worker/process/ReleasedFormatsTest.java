@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.contract.report.ReportClassifier.OffsetLoss;
 import io.hamstring.contract.report.ReportExtensions;
@@ -50,7 +52,7 @@ class ReleasedFormatsTest {
 
     assertThat(report.partitions().get(0).waitsFor(WaitReason.DEAD_LETTER_TOPIC)).isTrue();
     assertThat(report.diagnostics()).isEqualTo(Diagnostics.NONE);
-    assertServedWhole(report, stored);
+    assertServedWhole(report, ReportExtensions.NONE, stored);
   }
 
   @Test
@@ -58,7 +60,7 @@ class ReleasedFormatsTest {
     var losses = new ArrayList<OffsetLoss>();
     for (var line : Files.readAllLines(FOLDER.resolveSibling("fb91b753/reports.jsonl"))) {
       var report = JSON.readValue(line, WorkerReport.class);
-      assertServedWhole(report, JSON.readTree(line));
+      assertServedWhole(report, ReportExtensions.NONE, JSON.readTree(line));
       report.recoveries().stream()
           .filter(recovery -> recovery.cause() == FailureKind.OFFSETS_LOST)
           .forEach(recovery -> losses.add(ReportClassifier.offsetLoss(recovery.detail())));
@@ -68,12 +70,30 @@ class ReleasedFormatsTest {
         .containsExactly(OffsetLoss.LOG_END, OffsetLoss.LOG_DIVERGENCE, OffsetLoss.TOPIC_RECREATED);
   }
 
-  private static void assertServedWhole(WorkerReport report, JsonNode stored) throws IOException {
+  @Test
+  void reportsWithExtensionsAreReadWhole() throws IOException {
+    var failedRecords = new ArrayList<FailedRecord>();
+    for (var line : Files.readAllLines(FOLDER.resolveSibling("ec9e55dd/reports.jsonl"))) {
+      var stored = JSON.readTree(line);
+      ObjectNode fields = stored.deepCopy();
+      var extensions =
+          JSON.treeToValue(fields.remove(ReportExtensions.FIELD), ReportExtensions.class);
+      assertServedWhole(JSON.treeToValue(fields, WorkerReport.class), extensions, stored);
+      failedRecords.add(extensions.failedRecord());
+    }
+
+    assertThat(failedRecords)
+        .extracting(failed -> failed == null ? "none" : failed.partition() + "@" + failed.offset())
+        .containsExactly("none", "in-0@3");
+  }
+
+  private static void assertServedWhole(
+      WorkerReport report, ReportExtensions extensions, JsonNode stored) throws IOException {
     try (var server =
             new WorkerHttpServer(
                 new InetSocketAddress("127.0.0.1", 0),
                 () -> report,
-                () -> ReportExtensions.NONE,
+                () -> extensions,
                 Optional::empty,
                 Optional.empty(),
                 () -> {},

@@ -51,7 +51,9 @@ class ReleasedPythonProjectTest {
     "5ad05b9d, false",
     "5ad05b9d, true",
     "fb91b753, false",
-    "fb91b753, true"
+    "fb91b753, true",
+    "ec9e55dd, false",
+    "ec9e55dd, true"
   })
   void itsStageContinuesWithItsState(String release, boolean isRenewed) throws Exception {
     var released = Path.of("src/test/resources/released", release, "python-project");

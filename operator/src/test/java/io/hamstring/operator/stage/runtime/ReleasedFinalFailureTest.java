@@ -1,0 +1,49 @@
+package io.hamstring.operator.stage.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.VersionState;
+import java.io.IOException;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+/** Opens a rollout ConfigMap in which a released operator has stopped retrying a version. */
+class ReleasedFinalFailureTest {
+
+  private static final YAMLMapper YAML = new YAMLMapper();
+  private static final String PROVEN = "8a4c8d1e8bb1c0a4";
+  private static final String FAILED = "ac120453069a2307";
+
+  @Test
+  void theFailureStaysFinalAndKeepsItsEvidence() throws IOException {
+    var memory = configMap().memory(FAILED, Instant.EPOCH).orElseThrow();
+
+    assertThat(memory.state()).isEqualTo(VersionState.ROLLED_BACK);
+    assertThat(memory.proven()).isEqualTo(PROVEN);
+    assertThat(memory.trial().version()).isEqualTo(FAILED);
+    assertThat(memory.trial().rolledBackAt()).isNotNull();
+    var failures = memory.trial().recordFailures();
+    assertThat(failures.isFinal()).isTrue();
+    assertThat(failures.confirmed()).isEqualTo(2);
+    assertThat(failures.offsets()).containsExactly(entry("in-0", 12L));
+    assertThat(memory.failures())
+        .extracting(StageMemory.Failure::reason)
+        .containsExactly("the new worker p-a-new fails at offset 12 of in-0: HTTP 500");
+  }
+
+  private RolloutConfigMap configMap() throws IOException {
+    try (var file = getClass().getResourceAsStream("/released/ec9e55dd/final-failure.yaml")) {
+      var stored =
+          YAML.readerFor(JsonNode.class).<JsonNode>readValues(file).readAll().stream()
+              .filter(object -> object.at("/metadata/name").asText().equals("p-a.rollout"))
+              .findFirst()
+              .orElseThrow();
+      return new RolloutConfigMap(YAML.treeToValue(stored, ConfigMap.class).getData());
+    }
+  }
+}
