@@ -23,6 +23,7 @@
     <module>worker-image/deprecated-api</module>
     <module>worker-image/recovery</module>
     <module>worker-image/broker</module>
+    <module>worker-image/test-fixtures</module>
     <module>worker-image/older-brokers/3.7</module>
     <module>worker-image/older-brokers/3.9</module>
     <module>worker-image/older-brokers/4.0</module>

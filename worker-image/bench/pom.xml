@@ -34,6 +34,11 @@
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-test-fixtures</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
       <artifactId>hamstring-jdbc</artifactId>
       <version>${project.version}</version>
     </dependency>

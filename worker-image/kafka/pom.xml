@@ -48,6 +48,12 @@
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-test-fixtures</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
       <artifactId>hamstring-broker-3.7</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

@@ -126,6 +126,12 @@
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-test-fixtures</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
       <artifactId>hamstring-contract</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
