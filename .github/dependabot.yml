@@ -37,6 +37,10 @@ updates:
       # Later versions do not run on JDK 17.
       - dependency-name: com.puppycrawl.tools:checkstyle
         update-types: [version-update:semver-major]
+  - package-ecosystem: npm
+    directory: /.ci/checks
+    schedule: {interval: weekly}
+    groups: {eslint: {patterns: ["*"]}}
   # The Dockerfiles for Java build on our own image.
   - package-ecosystem: docker
     directories: [/samples/sidecar, /operator/cli/src/package/templates/python]
