@@ -556,6 +556,8 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
+                <!-- Passing tests log the failures that they provoke. The console shows only failed tests. -->
+                <redirectTestOutputToFile>true</redirectTestOutputToFile>
                 <excludes>
                   <!-- Nested classes run with their outer class. This is Surefire's default, which a list replaces. -->
                   <exclude>**/*$*</exclude>
