@@ -64,17 +64,20 @@ step() {
   say "== $name took $((SECONDS - began)) s"
 }
 
-# maven NAME MINUTES ARGUMENT...
-maven() {
-  step "$1" "$2" '^\[(ERROR|WARNING)\]|Tests run:.*[0-9]$|^\[INFO\] (BUILD|Hamstring.* (SUCCESS|FAILURE|SKIPPED))' ./mvnw -B "${@:3}"
-}
+maven_lines='^\[(ERROR|WARNING)\]|Tests run:.*[0-9]$|^\[INFO\] (BUILD|Hamstring.* (SUCCESS|FAILURE|SKIPPED))'
 
-# maven_tests NAME MINUTES ARGUMENT...: also keeps the test reports, because a later step can run other tests of the same class.
-maven_tests() {
+# maven NAME MINUTES ARGUMENT...
+maven() { step "$1" "$2" "$maven_lines" ./mvnw -B "${@:3}"; }
+
+# maven_tests NAME MINUTES ARGUMENT...
+maven_tests() { test_step "$1" "$2" ./mvnw -B "${@:3}"; }
+
+# test_step NAME MINUTES COMMAND...: also keeps Maven's test reports, because a later step can run other tests of the same class.
+test_step() {
   local folder=$logs/$1-reports report before=${#reports[@]}
   rm -rf "$folder" ./*/target/surefire-reports ./*/*/target/surefire-reports
   mkdir "$folder"
-  maven "$@"
+  step "$1" "$2" "$maven_lines" "${@:3}"
   for report in ./*/target/surefire-reports/TEST-*.xml ./*/*/target/surefire-reports/TEST-*.xml; do
     [ -e "$report" ] || continue
     cp --parents "$report" "$folder"
