@@ -9,7 +9,7 @@ Usage: samples/cluster-test.sh [OPTION]...
 Tests the whole product on the cluster of the current KUBECONFIG. It installs the operator with the commands of the quick start,
 runs two pipelines and the commands of operator/docs/operations.md, kills a worker, deletes a pod, restarts the operator,
 upgrades the release, rolls it back and removes it. Records arrive all the time. At the end, the test checks that no record is
-missing or duplicated. This takes about 20 minutes on two cores, where it requires --patience 2.
+missing or duplicated. This takes about 20 minutes on two cores.
 
 The test needs the permissions of a cluster administrator, 6 GiB of memory, and a cluster that has no HamstringPipelines. It
 creates two namespaces, and removes everything that it created, even if it fails or is interrupted.
