@@ -89,6 +89,14 @@ class PipelineMistakesTest {
     assertThat(out.size()).isZero();
   }
 
+  @Test
+  void conflictingTimeoutsAreQuotedWithTheValuesInEffect() throws IOException {
+    aMistakeIsReportedWithItsLineBeforeAnythingStarts(
+        "  stages:",
+        "  timeouts: {transaction: 10s}\n  stages:",
+        "timeouts.message is 20s, but must be shorter than timeouts.transaction, which is 10s");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "*topic, \"orders\"",
