@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.hamstring.operator.stage.StageMemory;
+import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.VersionState;
 import java.io.IOException;
 import java.time.Instant;
@@ -21,7 +21,7 @@ class ReleasedFinalFailureTest {
 
   @Test
   void theFailureStaysFinalAndKeepsItsEvidence() throws IOException {
-    var memory = configMap().memory(FAILED, Instant.EPOCH).orElseThrow();
+    var memory = configMap().history(FAILED, Instant.EPOCH).orElseThrow();
 
     assertThat(memory.state()).isEqualTo(VersionState.ROLLED_BACK);
     assertThat(memory.proven()).isEqualTo(PROVEN);
@@ -32,7 +32,7 @@ class ReleasedFinalFailureTest {
     assertThat(failures.confirmed()).isEqualTo(2);
     assertThat(failures.offsets()).containsExactly(entry("in-0", 12L));
     assertThat(memory.failures())
-        .extracting(StageMemory.Failure::reason)
+        .extracting(RolloutHistory.Failure::reason)
         .containsExactly("the new worker p-a-new fails at offset 12 of in-0: HTTP 500");
   }
 
