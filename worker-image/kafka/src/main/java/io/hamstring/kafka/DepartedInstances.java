@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -58,7 +59,7 @@ final class DepartedInstances {
   }
 
   /** Takes the newly assigned partitions whose offsets are still unstable, which may be none. */
-  void partitionsWait(Set<Partition> partitions, Admin admin) {
+  void partitionsWait(String memberId, Set<Partition> partitions, Admin admin) {
     long now = System.nanoTime();
     var wait = current;
     if (partitions.isEmpty()) {
@@ -77,7 +78,7 @@ final class DepartedInstances {
               ? problemAfter(Duration.ofNanos(now - wait.since), partitions)
               : wait.problem;
       current = new Wait(partitions, wait.since, now + SEARCH_INTERVAL.toNanos(), true, problem);
-      fenceDeparted(admin);
+      fenceDeparted(admin, described -> isCurrent(described, memberId, partitions));
     }
   }
 
@@ -99,7 +100,7 @@ final class DepartedInstances {
   }
 
   /** The members are read last, so that none is missed that joins and begins a transaction. */
-  private void fenceDeparted(Admin admin) {
+  private void fenceDeparted(Admin admin, Predicate<ConsumerGroupDescription> isCurrent) {
     var open = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
     admin
         .listTransactions(open)
@@ -112,7 +113,11 @@ final class DepartedInstances {
                     .describedGroups()
                     .get(group)
                     .toCompletionStage()
-                    .thenApply(described -> departed(idsOf(transactions), membersOf(described))))
+                    .thenApply(
+                        described ->
+                            isCurrent.test(described)
+                                ? departed(idsOf(transactions), membersOf(described))
+                                : List.<String>of()))
         .whenComplete(
             (departed, failure) -> {
               if (failure == null) {
@@ -121,6 +126,18 @@ final class DepartedInstances {
                 LOG.debug("searching for instances that have left the group", failure);
               }
             });
+  }
+
+  /**
+   * Whether the description shows this member with its new partitions. That of a former coordinator
+   * does not, and also lacks the members that have joined since.
+   */
+  static boolean isCurrent(
+      ConsumerGroupDescription group, String memberId, Set<Partition> newPartitions) {
+    var expected = KafkaTypeConverter.toKafka(newPartitions);
+    return group.members().stream()
+        .filter(member -> member.consumerId().equals(memberId))
+        .anyMatch(member -> member.assignment().topicPartitions().containsAll(expected));
   }
 
   /** The transactional IDs that belong to this group, but to none of its members. */

@@ -344,9 +344,9 @@ public class KafkaClientFactory implements ClientFactory {
           Math.max(1, (int) (MEMORY.keptResponses() / responseSize)),
           ClientProperties.requestTimeoutOf(properties),
           authorizationHints(),
-          waiting -> {
+          (memberId, waiting) -> {
             if (departedInstances != null) {
-              departedInstances.partitionsWait(waiting, admin);
+              departedInstances.partitionsWait(memberId, waiting, admin);
             }
           },
           bindMetrics(new KafkaClientMetrics(consumer, clientTag("consumer"))));

@@ -2,6 +2,7 @@ package io.hamstring.kafka;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -52,7 +53,11 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private static final Duration WARM_UP_POLL_TIMEOUT = Duration.ofMillis(50);
   private static final Duration COORDINATOR_TIMEOUT = Duration.ofMillis(500);
 
+  /** As long as a poll of a busy worker. */
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMillis(10);
+
   private final Consumer<byte[], byte[]> consumer;
+  private final MemberOffsetReader memberOffsets;
   private final KafkaOffsetReader offsetReader;
   private final CurrentLogEndReader currentLogEnds;
   private final AuthorizationHints authorizationHints;
@@ -73,13 +78,17 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private final Metric incomingBytes;
   private double lastIncomingBytes;
   private long lastResponseNanos = System.nanoTime();
-  private RebalanceListenerAdapter listenerAdapter;
+  private volatile RebalanceListenerAdapter listenerAdapter;
+
+  /** As of the latest assignment. */
+  private volatile String memberId = "";
+
   private ReleasedPartitions releasedPartitions;
   private boolean joinsAgain;
 
   /** Learns which newly assigned partitions wait for a transaction, and when none does. */
   interface UnstableOffsetListener {
-    void partitionsWait(Set<Partition> partitions);
+    void partitionsWait(String memberId, Set<Partition> partitions);
   }
 
   /**
@@ -101,6 +110,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
       Runnable closeMetrics) {
     this.unstableOffsets = unstableOffsets;
     this.consumer = consumer;
+    this.memberOffsets = new MemberOffsetReader(consumer);
     this.offsetReader = offsetReader;
     this.currentLogEnds = currentLogEnds;
     this.authorizationHints = authorizationHints;
@@ -132,25 +142,24 @@ final class KafkaGroupConsumer implements ConsumerClient {
                 .collect(Collectors.toSet()));
   }
 
-  /** Sends requests to the group coordinator and all leaders. */
+  /**
+   * Sends requests to the group coordinator and all leaders. It does not ask the coordinator for an
+   * offset that is unstable, or whose epoch would make the consumer ignore the leader.
+   */
   @Override
   public void keepConnectionsOpen(Duration timeout) {
     var all = inputPartitions(KafkaOperation.READ_OFFSETS, timeout);
-    var requested = KafkaTypeConverter.toKafka(all);
+    var snapshot = readOffsets(all, timeout);
+    var harmless =
+        all.stream()
+            .filter(one -> snapshot.isComplete(one) && !snapshot.hasEpochAboveLeader(one))
+            .collect(Collectors.toSet());
     runKafka(
         KafkaOperation.READ_OFFSETS,
         () -> {
-          try {
-            consumer.committed(requested, COORDINATOR_TIMEOUT);
-          } catch (RuntimeException failure) {
-            // There is no answer while an open transaction may change one of the offsets.
-            if (!KafkaErrorClassifier.isTimeout(failure)) {
-              throw failure;
-            }
-          }
-          consumer.endOffsets(requested, timeout);
+          memberOffsets.read(harmless, COORDINATOR_TIMEOUT);
+          consumer.endOffsets(KafkaTypeConverter.toKafka(all), timeout);
         });
-    readOffsets(all, timeout);
   }
 
   /**
@@ -330,13 +339,28 @@ final class KafkaGroupConsumer implements ConsumerClient {
   public OffsetSnapshot readOffsets(Set<Partition> requested, Duration timeout) {
     try {
       var snapshot = topicIds.readOffsets(requested, timeout);
+      if (listenerAdapter != null) {
+        // A poll reads the offsets of each new partition, even if it is revoked before it starts.
+        memberOffsets.noteEpochs(requested, snapshot.committed());
+      }
       notStarted.removeIf(one -> requested.contains(one) && !snapshot.unstable().contains(one));
       unstableOffsets.partitionsWait(
-          requested.stream().filter(notStarted::contains).collect(Collectors.toSet()));
+          memberId, requested.stream().filter(notStarted::contains).collect(Collectors.toSet()));
       return snapshot;
     } catch (RuntimeException failure) {
       throw authorizationHints.toFailedCall(KafkaOperation.READ_OFFSETS, failure);
     }
+  }
+
+  @Override
+  public Optional<Map<Partition, CommittedOffset>> committedOffsets(Set<Partition> requested) {
+    return callKafka(
+        KafkaOperation.READ_OFFSETS, () -> memberOffsets.read(requested, CONFIRMATION_TIMEOUT));
+  }
+
+  @Override
+  public int highestEpochSeen(Partition partition) {
+    return memberOffsets.highestEpoch(partition);
   }
 
   @Override
@@ -414,7 +438,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     corruptBatches.forget(reassigned);
     failedFetches.forget(reassigned);
     if (notStarted.removeAll(KafkaTypeConverter.fromKafka(reassigned)) && notStarted.isEmpty()) {
-      unstableOffsets.partitionsWait(Set.of());
+      unstableOffsets.partitionsWait(memberId, Set.of());
     }
   }
 
@@ -465,6 +489,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
       consumer.forget(partitions);
       consumer.joinsAgain = false;
+      consumer.memberId = consumer.membership().memberId();
       consumer.notStarted.addAll(KafkaTypeConverter.fromKafka(partitions));
       listener.onPartitionsAssigned(KafkaTypeConverter.fromKafka(partitions));
     }

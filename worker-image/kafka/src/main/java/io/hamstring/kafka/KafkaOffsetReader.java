@@ -85,7 +85,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
       if (entry.getValue() == null) {
         isNewPartition = true;
       } else {
-        committed.put(partition, committedOffset(entry.getValue()));
+        committed.put(partition, KafkaTypeConverter.fromKafka(entry.getValue()));
       }
     }
     if (isNewPartition) {
@@ -101,7 +101,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
                 var partition = KafkaTypeConverter.fromKafka(name);
                 boolean isKnown = partitions.contains(partition) && !unstable.contains(partition);
                 if (offset != null && !isKnown) {
-                  committed.put(partition, committedOffset(offset));
+                  committed.put(partition, KafkaTypeConverter.fromKafka(offset));
                 }
               });
     }
@@ -184,7 +184,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
     offsets.forEach(
         (name, offset) -> {
           if (offset != null) {
-            committed.put(KafkaTypeConverter.fromKafka(name), committedOffset(offset));
+            committed.put(KafkaTypeConverter.fromKafka(name), KafkaTypeConverter.fromKafka(offset));
           }
         });
     // The client also leaves out the partitions of a deleted topic.
@@ -220,10 +220,6 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
   /** Asks for the members of the group. It does not wait for the answer. */
   Future<ConsumerGroupDescription> describeGroup() {
     return admin.describeConsumerGroups(List.of(group)).describedGroups().get(group);
-  }
-
-  private static CommittedOffset committedOffset(OffsetAndMetadata offset) {
-    return new CommittedOffset(KafkaTypeConverter.position(offset), offset.metadata());
   }
 
   private ListOffsetsResult listOffsets(

@@ -46,6 +46,10 @@ final class KafkaTypeConverter {
     return new Position(offset.offset(), offset.leaderEpoch().orElse(-1));
   }
 
+  static CommittedOffset fromKafka(OffsetAndMetadata offset) {
+    return new CommittedOffset(position(offset), offset.metadata());
+  }
+
   static OffsetAndMetadata toKafka(Position position, String metadata) {
     return new OffsetAndMetadata(
         position.offset(),

@@ -90,6 +90,10 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           "partitions {}: {}",
           change.kind().name().toLowerCase(Locale.ROOT),
           new TreeSet<>(change.partitions()));
+    } else if (event instanceof WorkerEvent.ConsumerReplaced) {
+      LOG.info(
+          "rejoining the group with a new consumer, because a committed offset had a higher leader"
+              + " epoch than the partition's leader");
     } else if (event instanceof WorkerEvent.RoleChanged taken) {
       LOG.atLevel(Level.INFO).addKeyValue("role", taken.role()).log("role changed");
     } else if (event instanceof WorkerEvent.RecoveryEnded ended) {

@@ -3,12 +3,16 @@ package io.hamstring.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.stage.Partition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +39,23 @@ class DepartedInstancesTest {
         new DepartedInstances("invoices", Duration.ZERO).departed(ids, Set.of(member.instanceId()));
 
     assertThat(departed).containsExactly(dead.transactionalId());
+  }
+
+  @Test
+  void membersAreTrustedOnlyIfTheyShowThisMemberWithItsNewPartitions() {
+    var waiting = Set.of(new Partition("in", 1));
+
+    assertThat(DepartedInstances.isCurrent(groupWith("self", 1), "self", waiting)).isTrue();
+    assertThat(DepartedInstances.isCurrent(groupWith("self", 0), "self", waiting)).isFalse();
+    assertThat(DepartedInstances.isCurrent(groupWith("earlier", 1), "self", waiting)).isFalse();
+  }
+
+  private static ConsumerGroupDescription groupWith(String memberId, int partition) {
+    return ReleasedPartitionsTest.group(
+        GroupType.CONSUMER,
+        GroupState.STABLE,
+        2,
+        ReleasedPartitionsTest.owner(memberId, 2, partition));
   }
 
   @Test

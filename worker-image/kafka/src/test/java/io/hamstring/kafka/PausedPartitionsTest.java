@@ -121,7 +121,7 @@ class PausedPartitionsTest {
             1,
             Duration.ofSeconds(30),
             AuthorizationHints.of(settings.settings(), TestWorkerSettings.incarnation("pod")),
-            waiting -> {},
+            (memberId, waiting) -> {},
             () -> {});
     consumer.subscribe(new IgnoredRebalances());
     return consumer;

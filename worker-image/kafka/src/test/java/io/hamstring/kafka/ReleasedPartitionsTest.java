@@ -198,7 +198,7 @@ class ReleasedPartitionsTest {
         Duration.ofMillis(millis).toNanos());
   }
 
-  private static ConsumerGroupDescription group(
+  static ConsumerGroupDescription group(
       GroupType type, GroupState state, int epoch, MemberDescription... members) {
     return new ConsumerGroupDescription(
         "group",
@@ -213,7 +213,7 @@ class ReleasedPartitionsTest {
         Optional.of(2));
   }
 
-  private static MemberDescription owner(String id, int epoch, Integer... assigned) {
+  static MemberDescription owner(String id, int epoch, Integer... assigned) {
     return member(id, epoch, Set.of(assigned), Set.of());
   }
 

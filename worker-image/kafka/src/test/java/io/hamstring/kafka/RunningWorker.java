@@ -3,6 +3,9 @@ package io.hamstring.kafka;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.RecordProcessor;
@@ -10,10 +13,13 @@ import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /** The processing loop with real clients, on a thread of the test's process. */
@@ -22,20 +28,26 @@ final class RunningWorker implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final WorkerThreads threads = new WorkerThreads(1);
+  private final List<WorkerEvent> events = new CopyOnWriteArrayList<>();
   private final ProcessingLoop loop;
   private final Thread thread;
 
   /** Starts a worker whose pod has the name of its first input topic. */
   RunningWorker(TestWorkerSettings testSettings, Path folder, RecordProcessor processor)
       throws IOException {
-    var settings = testSettings.settings();
-    var incarnation = TestWorkerSettings.incarnation(testSettings.inputs().get(0));
-    var restarts = RestartCounter.openAndIncrement(folder, Instant.EPOCH);
+    this(testSettings.settings(), testSettings.inputs().get(0), folder, processor);
+  }
+
+  RunningWorker(WorkerSettings settings, String pod, Path folder, RecordProcessor processor)
+      throws IOException {
+    var incarnation = TestWorkerSettings.incarnation(pod);
+    var restarts = RestartCounter.openAndIncrement(Files.createDirectories(folder), Instant.EPOCH);
     var clients =
         new KafkaClientFactory(settings, incarnation, restarts, new SimpleMeterRegistry());
     var stage = StageProcessor.of(processor);
-    stage.init(new StageContext("copy", testSettings.outputs(), Map.of()));
-    loop = new ProcessingLoop(settings, incarnation, clients, stage, threads, event -> {});
+    var outputs = settings.stage().outputs().stream().map(WorkerSettings.Output::topic).toList();
+    stage.init(new StageContext("copy", outputs, Map.of()));
+    loop = new ProcessingLoop(settings, incarnation, clients, stage, threads, events::add);
     thread = new Thread(loop, "loop");
     thread.start();
   }
@@ -43,6 +55,14 @@ final class RunningWorker implements AutoCloseable {
   static RunningWorker copying(TestWorkerSettings settings, Path folder) throws IOException {
     return new RunningWorker(
         settings, folder, (record, output) -> output.send(record.key(), record.value()));
+  }
+
+  void assignRole(WorkerRole role) {
+    loop.assignRole(role);
+  }
+
+  long consumersReplaced() {
+    return events.stream().filter(WorkerEvent.ConsumerReplaced.class::isInstance).count();
   }
 
   /** Returns the first report that meets the condition. */

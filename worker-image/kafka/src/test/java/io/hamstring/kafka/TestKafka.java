@@ -372,10 +372,15 @@ public final class TestKafka implements AutoCloseable {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  @Override
-  public void close() {
+  /** Closes the clients, and leaves the broker running. */
+  public void disconnect() {
     producer.close(Duration.ZERO);
     admin.close(Duration.ZERO);
+  }
+
+  @Override
+  public void close() {
+    disconnect();
     broker.close();
   }
 

@@ -79,7 +79,7 @@ public final class BrokerRelay implements AutoCloseable {
     toBrokers = tls == null ? SocketFactory.getDefault() : tls.getSocketFactory();
     var toClients = tls == null ? ServerSocketFactory.getDefault() : tls.getServerSocketFactory();
     for (var server : servers.split(",")) {
-      int port = Integer.parseInt(server.substring(server.indexOf(':') + 1));
+      int port = portOf(server);
       listeners.put(
           port, toClients.createServerSocket(0, 50, InetAddress.getByName(ServerProcess.HOST)));
     }
@@ -102,6 +102,18 @@ public final class BrokerRelay implements AutoCloseable {
     } catch (IOException expected) {
       // The relay was closed.
     }
+  }
+
+  /** Sends a request to one of the relayed brokers on a new connection, without interception. */
+  public byte[] sendTo(String server, byte[] request) throws IOException {
+    try (var broker = toBrokers.createSocket(ServerProcess.HOST, portOf(server))) {
+      write(broker, request);
+      return withOwnPorts(read(broker));
+    }
+  }
+
+  private static int portOf(String server) {
+    return Integer.parseInt(server.substring(server.indexOf(':') + 1));
   }
 
   /** Like a broker, it handles the requests of a connection one after another. */

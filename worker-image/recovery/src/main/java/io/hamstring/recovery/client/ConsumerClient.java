@@ -80,11 +80,28 @@ public interface ConsumerClient {
   void seek(Partition partition, Position position);
 
   /**
-   * Asks the brokers from where partitions can be read. Safe to call from any thread.
+   * Asks the brokers from where partitions can be read. The committed offsets can come from a
+   * former coordinator, so confirm them with {@link #committedOffsets}. Safe to call from any
+   * thread.
    *
    * @throws KafkaCallException if the brokers do not answer
    */
   OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout);
+
+  /**
+   * Asks the coordinator that admitted this member for committed offsets. It waits no longer than a
+   * short poll, so repeat the call with the same partitions until there is a response.
+   *
+   * @return empty while there is no response or one of the offsets is unstable; otherwise a map
+   *     without the partitions that have no offset
+   */
+  Optional<Map<Partition, CommittedOffset>> committedOffsets(Set<Partition> partitions);
+
+  /**
+   * The highest leader epoch that this consumer may have seen in a committed offset of a partition,
+   * or -1. Until it is closed, the consumer ignores every leader with a lower epoch.
+   */
+  int highestEpochSeen(Partition partition);
 
   /**
    * Reads log ends from the current leaders, after comparing the leader epochs that the brokers

@@ -18,6 +18,11 @@ public record LogEnd(long offset, int leaderEpoch) {
     return later.leaderEpoch > leaderEpoch || later.offset < offset ? later : this;
   }
 
+  /** Whether the epoch of this leader is known, and lower than {@code epoch}. */
+  public boolean isOfLeaderBefore(int epoch) {
+    return leaderEpoch >= 0 && leaderEpoch < epoch;
+  }
+
   /** Explains why a partition is blocked until the end of this log is verified. */
   public static String describeUnverified(Partition log, long offset) {
     return ("a broker reports that %s ends at offset %d, but it may be a stale leader; waiting for"

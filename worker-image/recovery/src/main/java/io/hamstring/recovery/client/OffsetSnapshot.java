@@ -78,6 +78,12 @@ public record OffsetSnapshot(
     return new OffsetSnapshot(clusterId, topics, committed, unstable, newRanges, newEpochs);
   }
 
+  /** Whether the committed offset of a partition with a range has an epoch above its leader's. */
+  public boolean hasEpochAboveLeader(Partition partition) {
+    var offset = committed.get(partition);
+    return offset != null && logEnd(partition).isOfLeaderBefore(offset.position().leaderEpoch());
+  }
+
   /** Whether it is known where a partition has to be read from. */
   public boolean isComplete(Partition partition) {
     return ranges.containsKey(partition) && !unstable.contains(partition);

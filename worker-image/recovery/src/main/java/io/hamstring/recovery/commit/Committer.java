@@ -118,11 +118,10 @@ public final class Committer {
     var state = recoveryTracker.state();
     boolean isLeaving =
         state.isStopping()
-            || (!state.joinsGroup()
-                && state
-                    .ongoing()
-                    .filter(plan -> plan.purpose() == OngoingRecovery.Purpose.CHANGE_ROLE)
-                    .isPresent());
+            || state
+                .ongoing()
+                .filter(plan -> plan.purpose() == OngoingRecovery.Purpose.CHANGE_ROLE)
+                .isPresent();
     return (recoveryTracker.isStable() || (isLeaving && producerUsable))
         && recoveryTracker.openClients().producer()
         && !recoveryTracker.openClients().transaction();

@@ -64,6 +64,9 @@ public sealed interface WorkerEvent {
     }
   }
 
+  /** The consumer has seen a leader epoch above the leader's, and is replaced. */
+  record ConsumerReplaced() implements WorkerEvent {}
+
   record RoleChanged(WorkerRole role) implements WorkerEvent {}
 
   record RecoveryEnded(RecoveryReport report) implements WorkerEvent {}

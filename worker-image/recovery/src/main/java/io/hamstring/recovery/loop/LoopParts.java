@@ -199,7 +199,9 @@ final class LoopParts {
             startOffsets,
             events);
     var work = new UncommittedWork(executor, transactions, partitions);
-    roleController = new RoleController(settings, context, recoveryTracker, recoveryRunner, work);
+    roleController =
+        new RoleController(
+            settings, context, recoveryTracker, recoveryRunner, work, startOffsets, events);
     shutdownController =
         new ShutdownController(timeouts.shutdown(), work, recoveryTracker, recoveryRunner);
     rejoinController = new RejoinController(work, metrics, context.nanos());

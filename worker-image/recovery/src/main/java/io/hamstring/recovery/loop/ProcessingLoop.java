@@ -267,7 +267,7 @@ public final class ProcessingLoop implements Runnable {
       return;
     }
     parts.roleController.followRole(now.nanos());
-    if (parts.recoveryTracker.isStable() && !parts.roleController.isLeavingToStandBy()) {
+    if (parts.recoveryTracker.isStable() && !parts.roleController.isLeaving()) {
       parts.consumerHolder.useConsumer(
           consumer -> parts.rejoinController.takeReleasedPartitions(consumer, now.nanos()));
     }
@@ -277,7 +277,7 @@ public final class ProcessingLoop implements Runnable {
     if (parts.shutdownController.isStopping()) {
       return parts.shutdownController.intake(context.nanos());
     }
-    if (parts.roleController.isLeavingToStandBy()) {
+    if (parts.roleController.isLeaving()) {
       return parts.roleController.intake(context.nanos());
     }
     return parts.rejoinController.isJoiningAgain() ? Intake.NONE : Intake.ALL;

@@ -24,12 +24,14 @@ import java.util.stream.Collectors;
 
 /**
  * Applies the decisions of {@link StartOffsetPolicy} to the consumer and the partitions. A
- * partition whose log seems too short is blocked until other brokers have verified the log end.
- * Used by the loop thread only.
+ * partition is blocked until the member's coordinator has confirmed its offset, and if its log
+ * seems too short or too old, until other brokers have verified the log end. Used by the loop
+ * thread only.
  */
 final class PartitionSeeker {
 
   private final StartOffsetPolicy policy;
+  private final OffsetConfirmation confirmation;
   private final LoopContext context;
   private final AssignedPartitions partitions;
   private final RecoveryTracker recoveryTracker;
@@ -42,6 +44,12 @@ final class PartitionSeeker {
 
   /** Partitions whose consumer may still report a truncation based on another client's epoch. */
   private final Set<PartitionState> foreignEpochs = new HashSet<>();
+
+  /**
+   * Partitions whose leader the consumer ignores because it has seen a higher epoch, and whether
+   * the committed offset had that epoch at their start.
+   */
+  private final Map<PartitionState, Boolean> ignoredLeaders = new HashMap<>();
 
   private final Map<String, String> firstTopicIds = new HashMap<>();
 
@@ -56,6 +64,7 @@ final class PartitionSeeker {
       AssignedPartitions partitions,
       RecoveryTracker recoveryTracker) {
     this.policy = new StartOffsetPolicy(reset, partitions.settings.hasLookBack());
+    this.confirmation = new OffsetConfirmation(policy);
     this.context = context;
     this.partitions = partitions;
     this.recoveryTracker = recoveryTracker;
@@ -76,6 +85,14 @@ final class PartitionSeeker {
     outOfRange.clear();
     suspectEnds.clear();
     foreignEpochs.clear();
+    ignoredLeaders.clear();
+  }
+
+  /** Whether a new consumer is needed, and would not read the same epoch again. */
+  boolean mustReplaceConsumer() {
+    ignoredLeaders.keySet().removeIf(state -> !partitions.all().contains(state));
+    return ignoredLeaders.entrySet().stream()
+        .anyMatch(one -> !one.getValue() || one.getKey().commits.hasCommittedOffset());
   }
 
   void topicSeen(String name, String id) {
@@ -95,18 +112,60 @@ final class PartitionSeeker {
     outOfRange.remove(state);
   }
 
-  /** Positions the waiting partitions, and returns the descriptions of lost records. */
+  /**
+   * Moves the partitions whose position is lost, and parks the new ones that the response says
+   * nothing about. Returns the descriptions of lost records.
+   */
   List<String> apply(ConsumerClient consumer, Response response) {
     outOfRange.keySet().retainAll(partitions.all());
     suspectEnds.keySet().retainAll(partitions.all());
     foreignEpochs.retainAll(partitions.all());
+    var snapshot = response.snapshot();
     var losses = new ArrayList<String>();
     for (var state : List.copyOf(partitions.all())) {
-      var change =
-          state.isNew() ? locate(consumer, state, response) : relocate(consumer, state, response);
-      change.flatMap(one -> report(state.partition, one)).ifPresent(losses::add);
+      if (!state.isNew()) {
+        relocate(consumer, state, response)
+            .flatMap(change -> report(state.partition, change))
+            .ifPresent(losses::add);
+      } else if (!snapshot.isComplete(state.partition)) {
+        park(consumer, state);
+        boolean isUnstable = snapshot.unstable().contains(state.partition);
+        state.waitForOffset(
+            isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
+      }
     }
     return losses;
+  }
+
+  /**
+   * Starts the new partitions whose offsets the member's coordinator confirms.
+   *
+   * @param isOverdue whether to park and report partitions that still have no response. Until they
+   *     are parked, the requests of a classic consumer's polls can displace this one
+   * @return the descriptions of lost records; empty if the coordinator has not responded
+   */
+  Optional<List<String>> startConfirmed(
+      ConsumerClient consumer, Response response, boolean isOverdue) {
+    var snapshot = response.snapshot();
+    var starting =
+        partitions.all().stream()
+            .filter(state -> state.isNew() && snapshot.isComplete(state.partition))
+            .toList();
+    boolean hasResponse = confirmation.request(consumer, starting, snapshot);
+    var losses = new ArrayList<String>();
+    for (var state : starting) {
+      if (!confirmation.isConfirmed(state, snapshot)) {
+        if (hasResponse || isOverdue) {
+          park(consumer, state);
+          state.waitForConfirmation(context.now());
+        }
+      } else if (hasResponse) {
+        locate(consumer, state, response)
+            .flatMap(change -> report(state.partition, change))
+            .ifPresent(losses::add);
+      }
+    }
+    return hasResponse ? Optional.of(losses) : Optional.empty();
   }
 
   private Optional<String> report(Partition partition, PositionChange change) {
@@ -124,25 +183,19 @@ final class PartitionSeeker {
   private Optional<PositionChange> locate(
       ConsumerClient consumer, PartitionState state, Response response) {
     var snapshot = response.snapshot();
-    if (!snapshot.isComplete(state.partition)) {
-      park(consumer, state);
-      boolean isUnstable = snapshot.unstable().contains(state.partition);
-      state.waitForOffset(
-          isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
-      return Optional.empty();
-    }
     var local = localView(state, snapshot);
     outOfRange.remove(state);
     var committed = snapshot.committed().get(state.partition);
     long reached =
         committed == null ? local.formerOffset().orElse(0L) : committed.position().offset();
-    var verified = withVerifiedEnd(state, reached, response);
+    int seenEpoch = consumer.highestEpochSeen(state.partition);
+    var verified = withVerifiedEnd(state, new Position(reached, seenEpoch), response);
     if (verified.isEmpty()) {
       park(consumer, state);
       state.waitForVerification(suspectEnds.get(state), context.now());
       return Optional.empty();
     }
-    if (committed != null && StartOffsetPolicy.hasForeignEpoch(committed, snapshot.clusterId())) {
+    if (StartOffsetPolicy.hasForeignEpoch(state.partition, verified.get())) {
       foreignEpochs.add(state);
     }
     var decision = policy.decide(state.partition, verified.get(), local);
@@ -150,8 +203,16 @@ final class PartitionSeeker {
     state.checkpoint.found(committed, snapshot);
     if (!state.isNew()) {
       suspectEnds.remove(state);
+      checkEpoch(state, seenEpoch, verified.get());
     }
     return decision instanceof Reset reset ? Optional.of(reset.change()) : Optional.empty();
+  }
+
+  private void checkEpoch(PartitionState state, int seenEpoch, OffsetSnapshot verified) {
+    if (verified.logEnd(state.partition).isOfLeaderBefore(seenEpoch)) {
+      ignoredLeaders.put(state, verified.hasEpochAboveLeader(state.partition));
+      state.requestCommit();
+    }
   }
 
   /** The consumer's position of a parked partition is meaningless. */
@@ -193,7 +254,7 @@ final class PartitionSeeker {
     long reported = outOfRange.getOrDefault(state, Long.MAX_VALUE);
     // Fetched records may have been dropped during the verification.
     long lost = isSuspect ? Math.min(reported, state.position().offset()) : reported;
-    var verified = withVerifiedEnd(state, lost, response);
+    var verified = withVerifiedEnd(state, Position.at(lost), response);
     if (verified.isEmpty()) {
       consumer.seek(state.partition, Position.at(lost));
       pause(consumer, state);
@@ -217,20 +278,24 @@ final class PartitionSeeker {
     return change;
   }
 
-  /** The snapshot to act on; empty while a log end below {@code reached} is not verified. */
+  /** The snapshot to act on; empty while a log end or epoch below {@code reached} is unverified. */
   private Optional<OffsetSnapshot> withVerifiedEnd(
-      PartitionState state, long reached, Response response) {
+      PartitionState state, Position reached, Response response) {
     var snapshot = response.snapshot();
     var reported = snapshot.logEnd(state.partition);
-    if (reported.offset() >= reached && !suspectEnds.containsKey(state)) {
+    if (!isBehind(reported, reached) && !suspectEnds.containsKey(state)) {
       return Optional.of(snapshot);
     }
     var verified = response.verifiedEnds().get(state.partition);
     var latest = verified == null ? reported : reported.followedBy(verified);
     var end = suspectEnds.merge(state, latest, LogEnd::followedBy);
-    return verified == null && end.offset() < reached
+    return verified == null && isBehind(end, reached)
         ? Optional.empty()
         : Optional.of(snapshot.withLogEnd(state.partition, end));
+  }
+
+  private static boolean isBehind(LogEnd end, Position reached) {
+    return end.offset() < reached.offset() || end.isOfLeaderBefore(reached.leaderEpoch());
   }
 
   /**

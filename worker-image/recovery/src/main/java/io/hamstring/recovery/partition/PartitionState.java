@@ -283,6 +283,13 @@ public final class PartitionState {
     waitFor(WaitSource.OFFSET, new PartitionWait(reason, -1, null, now));
   }
 
+  void waitForConfirmation(Instant now) {
+    var detail =
+        "the group coordinator has not confirmed the committed offset of %s, which may come from a former coordinator. If this persists, check that all brokers can reach the controller"
+            .formatted(partition);
+    waitFor(WaitSource.OFFSET, new PartitionWait(WaitReason.LEADER, -1, detail, now));
+  }
+
   void waitForVerification(LogEnd suspect, Instant now) {
     waitFor(WaitSource.OFFSET, verificationWait(suspect, now));
   }
@@ -333,7 +340,8 @@ public final class PartitionState {
     if (known == null
         || known.reason() != reason.reason()
         || known.cause() != reason.cause()
-        || known.offset() != reason.offset()) {
+        || known.offset() != reason.offset()
+        || (known.detail() == null) != (reason.detail() == null)) {
       lifecycle.waitFor(source, reason);
     }
   }

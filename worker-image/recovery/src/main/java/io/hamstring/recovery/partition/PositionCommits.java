@@ -32,6 +32,7 @@ public final class PositionCommits {
   private boolean startNotCommitted;
 
   private boolean hasCommittedBatch;
+  private boolean hasCommittedOffset;
 
   PositionCommits(PartitionState partition, GroupOffset offset, CrashTracker crashTracker) {
     this.partition = partition;
@@ -53,6 +54,12 @@ public final class PositionCommits {
     startNotCommitted = false;
     refreshDue = false;
     isRefreshDeferred = false;
+    hasCommittedOffset = true;
+  }
+
+  /** Whether an offset was committed since the partition was assigned. */
+  boolean hasCommittedOffset() {
+    return hasCommittedOffset;
   }
 
   void batchCommitted() {

@@ -14,6 +14,7 @@ import io.hamstring.recovery.partition.StartDecision.Validate;
 import io.hamstring.stage.Partition;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -66,11 +67,33 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
         : fromCommit(partition, snapshot, local);
   }
 
-  /** Other clients commit arbitrary epochs, and the epochs of another cluster are unrelated. */
-  static boolean hasForeignEpoch(CommittedOffset committed, String clusterId) {
+  /**
+   * The partitions whose committed offsets decide where this one starts. In a group without any
+   * offsets it may skip the existing records, which the topic's first partition has to prove.
+   */
+  Set<Partition> dependsOn(Partition partition, OffsetSnapshot snapshot) {
+    boolean maySkipRecords =
+        reset != OffsetReset.EARLIEST
+            && partition.number() > 0
+            && initialPartitionCount(snapshot, partition.topic()).isEmpty();
+    return maySkipRecords
+        ? Set.of(partition, new Partition(partition.topic(), 0))
+        : Set.of(partition);
+  }
+
+  /**
+   * Whether the committed epoch is not one of this log. Other clients commit arbitrary epochs, the
+   * epochs of another cluster are unrelated, and a restored log can lack the latest ones.
+   */
+  static boolean hasForeignEpoch(Partition partition, OffsetSnapshot snapshot) {
+    var committed = snapshot.committed().get(partition);
+    if (committed == null || committed.position().leaderEpoch() < 0) {
+      return false;
+    }
     var stored = OffsetMetadata.parse(committed.metadata());
-    return committed.position().leaderEpoch() >= 0
-        && (stored.topicId().isEmpty() || stored.isOfAnotherCluster(clusterId));
+    return stored.topicId().isEmpty()
+        || stored.isOfAnotherCluster(snapshot.clusterId())
+        || snapshot.hasEpochAboveLeader(partition);
   }
 
   /**
@@ -99,9 +122,7 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
     var topic = snapshot.topic(partition.topic());
     long offset = committed.position().offset();
     var position =
-        hasForeignEpoch(committed, snapshot.clusterId())
-            ? Position.at(offset)
-            : committed.position();
+        hasForeignEpoch(partition, snapshot) ? Position.at(offset) : committed.position();
     boolean leaderKnows = hasLaterLeader(partition, snapshot, position);
     long unchanged = leaderKnows ? local.lostPosition().orElse(offset) : offset;
     var truncation =

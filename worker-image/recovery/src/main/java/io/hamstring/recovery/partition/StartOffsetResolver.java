@@ -14,6 +14,7 @@ import io.hamstring.recovery.partition.PartitionSeeker.Response;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -22,7 +23,8 @@ import java.util.TreeSet;
  * topics. Used by the loop thread only.
  *
  * <p>The requests run on another thread, so that the other partitions continue. The consumer would
- * request all offsets together, so one open transaction would block all partitions.
+ * request all offsets together, so one open transaction would block all partitions. It only
+ * confirms those that are stable.
  */
 public final class StartOffsetResolver {
 
@@ -33,6 +35,12 @@ public final class StartOffsetResolver {
   private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(50);
 
   private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(500);
+
+  /** After this time without a confirmation, the partitions are reported as waiting. */
+  private static final Duration ORDINARY_CONFIRMATION = Duration.ofMillis(200);
+
+  /** After this time, the offsets are read again, because one of them may be unstable. */
+  private static final Duration MAX_CONFIRMATION = Duration.ofSeconds(1);
 
   /**
    * How often the topic IDs are compared, because a topic can be recreated at any time. Idle
@@ -55,6 +63,10 @@ public final class StartOffsetResolver {
   /** Number of the latest request. Answers to earlier ones are ignored. */
   private long requestNumber;
 
+  /** The latest answer while the member's coordinator is asked about it; otherwise null. */
+  private Response unconfirmed;
+
+  private long answeredAt;
   private boolean isWaitingForAnswer;
   private boolean mustCheckTopics;
   private long nextRequestAt;
@@ -95,6 +107,11 @@ public final class StartOffsetResolver {
     return mustCheckTopics;
   }
 
+  /** Whether the consumer ignores the leader of a partition, and a new one would not. */
+  public boolean mustReplaceConsumer() {
+    return seeker.mustReplaceConsumer();
+  }
+
   public void clear() {
     cancelRequest();
     mustCheckTopics = false;
@@ -103,6 +120,7 @@ public final class StartOffsetResolver {
 
   private void cancelRequest() {
     requestNumber++;
+    unconfirmed = null;
     isWaitingForAnswer = false;
     nextRequestAt = context.nanos();
     retryDelay = FIRST_RETRY_DELAY;
@@ -149,6 +167,10 @@ public final class StartOffsetResolver {
       mustCheckTopics = true;
     }
     lastUsedAt = now;
+    if (unconfirmed != null) {
+      consumerHolder.useConsumer(this::confirm);
+      return;
+    }
     boolean isNeeded = mustCheckTopics || isPending() || now - nextTopicCheckAt >= 0;
     if (isWaitingForAnswer || !isNeeded || !hasPartitions || now - nextRequestAt < 0) {
       return;
@@ -180,7 +202,8 @@ public final class StartOffsetResolver {
       KafkaCallException failure,
       Map<PartitionState, Position> fetchedUpTo) {
     isWaitingForAnswer = false;
-    nextRequestAt = context.nanos() + retryDelay.toNanos();
+    answeredAt = context.nanos();
+    nextRequestAt = answeredAt + retryDelay.toNanos();
     retryDelay = longer(retryDelay, MAX_RETRY_DELAY);
     if (failure != null) {
       if (failure.kind() != FailureKind.TRANSPORT_LOST) {
@@ -196,12 +219,29 @@ public final class StartOffsetResolver {
     checkTopicIds(snapshot);
     releaseCheckedRecords(consumer, fetchedUpTo);
     refreshOffsetsIfDue(snapshot);
-    var lostOffsets = seeker.apply(consumer, response);
+    reportLosses(seeker.apply(consumer, response));
+    unconfirmed = response;
+    confirm(consumer);
+  }
+
+  private void confirm(ConsumerClient consumer) {
+    var response = unconfirmed;
+    unconfirmed = null;
+    long waited = context.nanos() - answeredAt;
+    var losses =
+        seeker.startConfirmed(consumer, response, waited > ORDINARY_CONFIRMATION.toNanos());
+    if (losses.isEmpty() && waited < MAX_CONFIRMATION.toNanos()) {
+      unconfirmed = response;
+    }
     if (!seeker.awaitsPositions()) {
       // The delay is for partitions without an answer, not for the next comparison.
       retryDelay = FIRST_RETRY_DELAY;
       nextRequestAt = context.nanos();
     }
+    losses.ifPresent(this::reportLosses);
+  }
+
+  private void reportLosses(List<String> lostOffsets) {
     if (!lostOffsets.isEmpty()) {
       recoveryTracker.fail(FailureKind.OFFSETS_LOST, String.join("; ", lostOffsets));
     }

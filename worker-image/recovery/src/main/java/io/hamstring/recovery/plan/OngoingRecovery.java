@@ -27,7 +27,7 @@ public record OngoingRecovery(
   public enum Purpose {
     START,
     RECOVER,
-    /** The worker joins its group, or leaves it to become a standby. */
+    /** The worker joins its group, or leaves it to become a standby or to replace its consumer. */
     CHANGE_ROLE,
     STOP
   }

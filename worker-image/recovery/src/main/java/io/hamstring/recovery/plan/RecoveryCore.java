@@ -91,6 +91,11 @@ public record RecoveryCore(BackOffPolicy backOff) {
         stop(stopping.now());
       } else if (event instanceof RecoveryEvent.RoleChanged roleChanged) {
         changeRole(roleChanged.joinsGroup(), roleChanged.now());
+      } else if (event instanceof RecoveryEvent.ConsumerOutdated outdated) {
+        begin(
+            Purpose.CHANGE_ROLE,
+            outdated.now(),
+            RecoveryStep.replaceConsumer(openClients, joinsGroup));
       } else if (event instanceof RecoveryEvent.TransactionStarted) {
         openClients = openClients.withTransaction(true);
       } else if (event instanceof RecoveryEvent.TransactionCommitted committed) {
@@ -153,7 +158,9 @@ public record RecoveryCore(BackOffPolicy backOff) {
         begin(
             Purpose.CHANGE_ROLE,
             now,
-            joins ? RecoveryStep.open(openClients, true) : RecoveryStep.standBy(openClients));
+            joins
+                ? RecoveryStep.open(openClients, true)
+                : RecoveryStep.replaceConsumer(openClients, false));
       }
     }
 
@@ -176,7 +183,7 @@ public record RecoveryCore(BackOffPolicy backOff) {
         begin(done.withSteps(done.steps().subList(1, done.steps().size())));
       } else if (!joinsGroup && openClients.consumer()) {
         // The role changed during a plan that kept the group membership.
-        begin(Purpose.CHANGE_ROLE, now, RecoveryStep.standBy(openClients));
+        begin(Purpose.CHANGE_ROLE, now, RecoveryStep.replaceConsumer(openClients, false));
         report(done, now);
       } else if (done.purpose() == Purpose.CHANGE_ROLE && openClients.transaction()) {
         // The commit before leaving the group failed, and no other step aborts its transaction.

@@ -16,6 +16,9 @@ public sealed interface RecoveryEvent {
    */
   record RoleChanged(boolean joinsGroup, Moment now) implements RecoveryEvent {}
 
+  /** The consumer has to be replaced although nothing has failed. Its batches are committed. */
+  record ConsumerOutdated(Moment now) implements RecoveryEvent {}
+
   /**
    * @param random from 0 to 1, varies the delay
    */

@@ -71,11 +71,11 @@ public enum RecoveryStep {
     return needed(openClients, joinsGroup, List.of(OPEN_PRODUCER, OPEN_CONSUMER));
   }
 
-  /** The steps of an active worker that becomes a standby. */
-  static List<RecoveryStep> standBy(OpenClients openClients) {
+  /** The steps of an active worker that joins with a new consumer, or becomes a standby. */
+  static List<RecoveryStep> replaceConsumer(OpenClients openClients, boolean joinsGroup) {
     return needed(
         openClients,
-        false,
+        joinsGroup,
         List.of(ABORT_TRANSACTION, CLOSE_CONSUMER, OPEN_PRODUCER, OPEN_CONSUMER));
   }
 

@@ -33,6 +33,7 @@ final class OffsetCheck {
 
   private boolean isDue;
   private OffsetSnapshot answer;
+  private long answeredAt;
 
   OffsetCheck(PartitionState partition, LoopContext context) {
     this.partition = partition;
@@ -61,7 +62,7 @@ final class OffsetCheck {
       // The worker has just committed the store's offset.
       confirm();
     } else if (answer != null) {
-      found(answer.committed().get(partition.partition));
+      compareWithCoordinator(consumer);
     } else if (isDue) {
       ask(consumer);
     }
@@ -74,8 +75,20 @@ final class OffsetCheck {
         (snapshot, failure) -> {
           if (failure == null && !snapshot.unstable().contains(partition.partition)) {
             answer = snapshot;
+            answeredAt = context.nanos();
           }
         });
+  }
+
+  /** The old offset of a former coordinator would make the worker discard the only full store. */
+  private void compareWithCoordinator(ConsumerClient consumer) {
+    var inKafka = answer.committed().get(partition.partition);
+    var response = consumer.committedOffsets(Set.of(partition.partition));
+    if (response.isPresent() && Objects.equals(inKafka, response.get().get(partition.partition))) {
+      found(inKafka);
+    } else if (response.isPresent() || context.nanos() - answeredAt > TIMEOUT.toNanos()) {
+      truncated = null;
+    }
   }
 
   private void found(CommittedOffset inKafka) {

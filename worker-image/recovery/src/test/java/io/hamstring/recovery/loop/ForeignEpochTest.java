@@ -26,6 +26,60 @@ class ForeignEpochTest extends StateScenario {
 
     assertThat(scenario.outputs()).containsExactly("new");
     assertThat(worker.endedRecoveries).isEmpty();
+    assertThat(worker.replacedConsumers).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "cluster=other topic=other"})
+  void epochAboveTheLeadersCostsOneConsumer(String metadata) {
+    takeOver(new Position(3, 57), metadata);
+
+    assertThat(process("new")).containsExactly("new");
+    assertThat(worker.replacedConsumers).isOne();
+    assertThat(worker.endedRecoveries).isEmpty();
+  }
+
+  @ParameterizedTest(name = "look-back: {0}")
+  @ValueSource(ints = {0, 5})
+  void ownEpochThatARestoreHasRemovedKeepsTheState(int lookBack) {
+    start(lookBack);
+    process("a", "a");
+    stop();
+    var committed = scenario.kafka.offset(FIRST).orElseThrow();
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(new Position(2, 57), committed.metadata()));
+    if (lookBack > 0) {
+      recreateChangelog();
+    }
+
+    restart();
+
+    assertThat(process("a")).containsExactly("a=3");
+    assertThat(worker.replacedConsumers).isOne();
+    assertThat(worker.endedRecoveries).isEmpty();
+  }
+
+  @Test
+  void consumerIsKeptUntilTheEpochIsRemovedFromTheOffset() {
+    takeOver(3, "");
+    stop();
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(new Position(3, 57), ""));
+    restart();
+    scenario.runUntil(() -> worker.replacedConsumers > 0);
+
+    assertThat(scenario.kafka.offset(FIRST).orElseThrow().position()).isEqualTo(Position.at(3));
+  }
+
+  @Test
+  void lowerEpochOfAStaleLeaderCostsNoConsumer() {
+    start(0);
+    process("a");
+    scenario.kafka.staleLeaders.isolateInputLeader(FIRST);
+    process("a");
+
+    restart();
+
+    assertThat(process("a")).containsExactly("a=3");
+    assertThat(worker.replacedConsumers).isZero();
   }
 
   @Test
@@ -70,10 +124,14 @@ class ForeignEpochTest extends StateScenario {
   }
 
   private void takeOver(long offset, String metadata) {
+    takeOver(new Position(offset, 0), metadata);
+  }
+
+  private void takeOver(Position position, String metadata) {
     scenario = Scenario.of(CopyProcessor.everything(), new String[0]);
     scenario.kafka.electLeader(FIRST);
     scenario.write(0, "old", "old", "old");
-    scenario.kafka.setOffset(FIRST, new CommittedOffset(new Position(offset, 0), metadata));
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(position, metadata));
     worker = scenario.start("pod");
     scenario.runFor(Duration.ofSeconds(40));
   }

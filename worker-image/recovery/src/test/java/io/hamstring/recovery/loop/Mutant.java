@@ -185,6 +185,11 @@ enum Mutant {
       LostOffsetsTest.class,
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
       new Edit("partition/PartitionSeeker", "state.dropFetched();", "")),
+  OFFSETS_OF_A_FORMER_COORDINATOR_ARE_TRUSTED(
+      new Edit(
+          "partition/PartitionSeeker",
+          "!confirmation.isConfirmed(state, snapshot)",
+          "!hasResponse")),
   A_TRUNCATED_LOG_CONTINUES_AT_ITS_END(
       new Edit(
           "partition/StartOffsetPolicy",

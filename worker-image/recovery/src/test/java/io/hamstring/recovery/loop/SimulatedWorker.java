@@ -79,6 +79,8 @@ final class SimulatedWorker implements LoopContext {
   final List<String> loggedStateProblems = new ArrayList<>();
   final List<String> loggedStateWarnings = new ArrayList<>();
 
+  int replacedConsumers;
+
   /** The roles that the worker has reported. */
   final List<WorkerRole> roles = new ArrayList<>();
 
@@ -306,6 +308,8 @@ final class SimulatedWorker implements LoopContext {
       loggedStateWarnings.add(warning.detail());
     } else if (event instanceof WorkerEvent.AssignmentChanged assignment) {
       loggedAssignments.add(assignment);
+    } else if (event instanceof WorkerEvent.ConsumerReplaced) {
+      replacedConsumers++;
     } else if (event instanceof WorkerEvent.RoleChanged change) {
       roles.add(change.role());
     }

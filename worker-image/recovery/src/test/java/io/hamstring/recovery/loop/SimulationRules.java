@@ -122,8 +122,14 @@ final class SimulationRules {
               && (simulation.input.plant(partition, wait.offset()) != null
                   || hasFailed(partition, wait));
       case DEAD_LETTER_TOPIC, UNSTABLE_OFFSET -> true;
-      case LEADER -> wait.offset() >= 0 && wait.offset() < simulation.kafka.committed(partition);
+      case LEADER ->
+          awaitsCoordinator(wait)
+              || (wait.offset() >= 0 && wait.offset() < simulation.kafka.committed(partition));
     };
+  }
+
+  static boolean awaitsCoordinator(PartitionWait wait) {
+    return wait != null && wait.detail() != null && wait.detail().contains("former coordinator");
   }
 
   private boolean hasFailed(Partition partition, PartitionWait wait) {

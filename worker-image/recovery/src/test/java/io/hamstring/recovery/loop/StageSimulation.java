@@ -62,6 +62,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
 
   private final Workload workload;
   private final Random staleness;
+  private final Random coordination;
   private final boolean rejectsDataErrors;
   private final SimulationRules rules;
   private final Map<SimulatedWorker, SimulatedProgram<?>> programs = new IdentityHashMap<>();
@@ -130,6 +131,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     workload = WORKLOADS.get((int) (seed % WORKLOADS.size())).apply(random);
     rejectsDataErrors = seed % 3 == 1;
     staleness = new Random(new SplittableRandom(~seed).nextLong());
+    coordination = new Random(new SplittableRandom(-seed).nextLong());
     limit = new SimulatedLimit(this, rejectsDataErrors);
     traits = Traits.of(random, workload.isStateless() && seed % WORKLOADS.size() > 0);
     kafka =
@@ -137,6 +139,11 @@ public final class StageSimulation implements SimulatedStage.Programs {
             random.nextLong(), protocol, PARTITIONS, new SimulatedKafka.Faults(300, 30, 600, 100));
     kafka.create(
         ChangelogTopics.name("group", SimulatedKafka.TOPIC), PARTITIONS, Integer.MAX_VALUE);
+    kafka.staleCoordinator.isAsked = () -> coordination.nextInt(3) > 0;
+    kafka.staleCoordinator.membersGetResponse = () -> coordination.nextInt(10) > 0;
+    if (coordination.nextInt(4) == 0) {
+      kafka.staleCoordinator.isolate();
+    }
     kafka.loseAbortMarkers(8, new Random(seed));
     kafka.maxFetchRecords(traits.growsBatches() ? 400 : traits.hasBacklog() ? 100 : 20);
     input = new SimulatedInput(kafka, workload, PARTITIONS, traits, limit.current() > 0, random);
@@ -200,6 +207,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     service.mend();
     kafka.staleLeaders.reconnect();
     kafka.staleLeaders.otherBrokersRespond = true;
+    kafka.staleCoordinator.reconnect();
     kafka.deniedTopics.clear();
     stage.stopFaults();
     stage.workers().forEach(worker -> worker.isOnTrial = false);
@@ -257,6 +265,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
       kafka.electLeader(partition);
     }
     isolateLeaders(partition);
+    isolateCoordinator();
     if (workload.isStateless() && !kafka.hasOutdatedOffset()) {
       if (random.nextInt(STEPS_WITH_FAULTS) == 0) {
         stage.restartAround(() -> rewind(partition));
@@ -277,6 +286,16 @@ public final class StageSimulation implements SimulatedStage.Programs {
       leaders.otherBrokersRespond = staleness.nextInt(4) > 0;
     }
     paths.countIf(leaders.refutedAnswers() > 0, CorePath.STALE_LOG_END_IS_REFUTED);
+  }
+
+  private void isolateCoordinator() {
+    var coordinator = kafka.staleCoordinator;
+    if (coordination.nextInt(1_000) == 0) {
+      coordinator.isolate();
+    } else if (coordination.nextInt(1_000) == 0) {
+      coordinator.reconnect();
+    }
+    paths.countIf(coordinator.outdatedResponses() > 0, CorePath.STALE_OFFSETS_ARE_REPORTED);
   }
 
   /** Without the epoch of the committed offset, nothing shows where the log was truncated. */
@@ -352,6 +371,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
       paths.countIf(
           partition.failures().separatesDeadLetterAt(0), CorePath.DEAD_LETTERS_ARE_REFUSED);
       var wait = partition.report().waiting();
+      paths.countIf(SimulationRules.awaitsCoordinator(wait), CorePath.START_AWAITS_ITS_COORDINATOR);
       if (SimulatedLimit.isCauseOf(wait)) {
         paths.count(CorePath.LIMIT_BLOCKS_A_RECORD);
         limit.blocks(worker);

@@ -143,7 +143,7 @@ class RecoveryStepTest {
   @MethodSource("possibleClients")
   void eachRoleHasExactlyItsClients(OpenClients openClients) {
     var clients = openClients;
-    for (var step : RecoveryStep.standBy(openClients)) {
+    for (var step : RecoveryStep.replaceConsumer(openClients, false)) {
       clients = clients.after(step);
     }
     assertThat(clients).isEqualTo(STANDBY);

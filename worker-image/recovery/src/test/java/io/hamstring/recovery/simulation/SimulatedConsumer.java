@@ -2,6 +2,7 @@ package io.hamstring.recovery.simulation;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -33,6 +34,9 @@ final class SimulatedConsumer implements ConsumerClient {
 
   /** Kafka's consumer names a truncation once, and again only after its request timeout. */
   private final Map<Partition, Long> truncationReportedAt = new HashMap<>();
+
+  /** Kafka's consumer ignores a leader whose epoch is below one of a committed offset. */
+  private final Map<Partition, Integer> highestEpochs = new HashMap<>();
 
   private final Set<Partition> paused = new HashSet<>();
   private RebalanceListener listener;
@@ -156,7 +160,11 @@ final class SimulatedConsumer implements ConsumerClient {
           continue;
         }
         fetchFrom.put(partition, committedOffset.position());
+        noteEpoch(partition, committedOffset);
         truncationReportedAt.remove(partition);
+      }
+      if (highestEpochSeen(partition) > kafka.topics.log(partition).leaderEpoch()) {
+        continue;
       }
       long from = fetchFrom.get(partition).offset();
       var log = kafka.topics.log(partition);
@@ -264,13 +272,36 @@ final class SimulatedConsumer implements ConsumerClient {
         leaderEpochs.put(partition, end.leaderEpoch());
       }
     }
+    var offsets = kafka.staleCoordinator.respondToAdmin();
     return new OffsetSnapshot(
         SimulatedKafka.CLUSTER,
         kafka.describesTopics ? topics : Map.of(),
-        new TreeMap<>(kafka.transactions.committed()),
-        Set.copyOf(kafka.transactions.pending()),
+        offsets.committed(),
+        offsets.unstable(),
         ranges,
         leaderEpochs);
+  }
+
+  @Override
+  public Optional<Map<Partition, CommittedOffset>> committedOffsets(Set<Partition> partitions) {
+    if (client.isCutOff()
+        || partitions.stream().anyMatch(kafka.transactions.pending()::contains)
+        || !kafka.staleCoordinator.membersGetResponse.getAsBoolean()) {
+      return Optional.empty();
+    }
+    var offsets = new TreeMap<>(kafka.transactions.committed());
+    offsets.keySet().retainAll(partitions);
+    offsets.forEach(this::noteEpoch);
+    return Optional.of(offsets);
+  }
+
+  private void noteEpoch(Partition partition, CommittedOffset offset) {
+    highestEpochs.merge(partition, offset.position().leaderEpoch(), Math::max);
+  }
+
+  @Override
+  public int highestEpochSeen(Partition partition) {
+    return highestEpochs.getOrDefault(partition, -1);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hamstring.worker.replay;
 
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.LogEnd;
@@ -78,6 +79,16 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   @Override
   public OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout) {
     return consumer.readOffsets(partitions, timeout);
+  }
+
+  @Override
+  public Optional<Map<Partition, CommittedOffset>> committedOffsets(Set<Partition> partitions) {
+    return consumer.committedOffsets(partitions);
+  }
+
+  @Override
+  public int highestEpochSeen(Partition partition) {
+    return consumer.highestEpochSeen(partition);
   }
 
   @Override

@@ -1,0 +1,65 @@
+package io.hamstring.recovery.partition;
+
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.ConsumerClient;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.stage.Partition;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Compares the committed offsets in a snapshot with those of the coordinator that admitted this
+ * member. A snapshot can come from a former coordinator, which keeps responding with old offsets.
+ * Used by the loop thread only.
+ */
+final class OffsetConfirmation {
+
+  private final StartOffsetPolicy policy;
+
+  /** Stable offsets do not change while a partition awaits its start, so one response suffices. */
+  private final Map<PartitionState, Map<Partition, CommittedOffset>> responses = new HashMap<>();
+
+  OffsetConfirmation(StartOffsetPolicy policy) {
+    this.policy = policy;
+  }
+
+  /**
+   * Asks the coordinator about those of the partitions that it has not confirmed yet.
+   *
+   * @param starting new partitions whose offsets are stable; an unstable one would delay all
+   * @return whether the coordinator has responded, or did not have to
+   */
+  boolean request(
+      ConsumerClient consumer, Collection<PartitionState> starting, OffsetSnapshot snapshot) {
+    responses.keySet().retainAll(starting);
+    var unconfirmed = starting.stream().filter(state -> !isConfirmed(state, snapshot)).toList();
+    if (unconfirmed.isEmpty()) {
+      return true;
+    }
+    var requested = new TreeSet<Partition>();
+    unconfirmed.forEach(state -> requested.addAll(policy.dependsOn(state.partition, snapshot)));
+    var response = consumer.committedOffsets(requested);
+    for (var state : unconfirmed) {
+      response.ifPresent(
+          offsets ->
+              responses.put(state, only(policy.dependsOn(state.partition, snapshot), offsets)));
+    }
+    return response.isPresent();
+  }
+
+  /** Whether offset, leader epoch and metadata are equal, or there is no offset in either. */
+  boolean isConfirmed(PartitionState state, OffsetSnapshot snapshot) {
+    return only(policy.dependsOn(state.partition, snapshot), snapshot.committed())
+        .equals(responses.get(state));
+  }
+
+  private static Map<Partition, CommittedOffset> only(
+      Set<Partition> partitions, Map<Partition, CommittedOffset> offsets) {
+    var selected = new HashMap<>(offsets);
+    selected.keySet().retainAll(partitions);
+    return selected;
+  }
+}
