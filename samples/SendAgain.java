@@ -17,8 +17,8 @@ import org.apache.kafka.common.security.oauthbearer.ClientJwtValidator;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Sends the records that {@code hamstring dead-letters -o json} has saved to their original
- * partitions again. Each run sends all of them; see operator/docs/dead-letters.md for the risks.
+ * Republishes records exported by {@code hamstring dead-letters -o json} to their original
+ * partitions. Every run sends the entire file. See operator/docs/dead-letters.md for the risks.
  */
 public final class SendAgain {
 
@@ -73,7 +73,8 @@ public final class SendAgain {
     if (!place.has("value") && !place.has("valueBase64")) {
       throw new IllegalArgumentException("it has no value, which is null for a tombstone");
     }
-    // After a failed replay, the place is one in the dead-letter topic.
+    // If a record failed again during a replay, its topic and partition fields refer to the
+    // dead-letter topic.
     if (!place.path("firstTopic").isTextual()
         || !place.get("firstTopic").equals(place.get("topic"))) {
       throw new IllegalArgumentException(
@@ -93,7 +94,8 @@ public final class SendAgain {
     try (var in = Files.newInputStream(file)) {
       client.load(in);
     }
-    // With OAuth, Kafka's client needs the permission to get its token, and a validator that we ship.
+    // The Kafka client requires the token URL to be on its allow list, and also requires
+    // Hamstring's bundled JWT validator.
     client.putIfAbsent("sasl.oauthbearer.jwt.validator.class", ClientJwtValidator.class.getName());
     String tokens = client.getProperty("sasl.oauthbearer.token.endpoint.url", "").strip();
     var allowed = System.getProperties();
@@ -103,7 +105,10 @@ public final class SendAgain {
     return client;
   }
 
-  /** It waits for each record, so that a failure leaves no gap. */
+  /**
+   * Sends the records synchronously, one at a time, so that a failure leaves no gaps among the
+   * records already sent.
+   */
   private static void send(List<ProducerRecord<byte[], byte[]>> records, Properties client)
       throws ExecutionException, InterruptedException {
     client.put("linger.ms", "0");

@@ -1,4 +1,4 @@
-# Lets Argo CD show the health of a HamstringPipeline. Merge it into the ConfigMap of your Argo CD:
+# Argo CD health check for HamstringPipeline resources. Merge it into the argocd-cm ConfigMap:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file argocd-health.yaml
 apiVersion: v1
 kind: ConfigMap

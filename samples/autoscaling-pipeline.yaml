@@ -1,5 +1,5 @@
-# A stage that gets as many workers as its backlog needs, from one to four. Its own code takes 10 ms for each record, as if it
-# asked a slow service, so one worker is not enough when many records arrive at once.
+# A stage that scales between 1 and 4 workers based on its backlog. The sidecar sleeps for 10 ms per record to simulate
+# a slow service call, so a single worker cannot keep up with bursts.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata:

@@ -1,5 +1,5 @@
-# Finds malware in DNS logs with two detectors: one for generated domain names, one for DNS tunnels. The names of topics and
-# groups are those of HAMSTRING. The settings suit a small cluster with one Kafka broker.
+# Detects malware in DNS logs, with one detector for generated domains (DGA) and one for DNS tunnelling. Topic and
+# consumer group names match those of HAMSTRING. Sized for a small cluster with a single broker.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata:
@@ -8,7 +8,7 @@ metadata:
 spec:
   kafka:
     bootstrapServers: kafka-bootstrap:9092
-    # Each stage writes the lines again, so compression saves most of the disk space.
+    # Every stage writes the log lines again, so compression saves most of the disk space.
     producerConfig:
       compression.type: lz4
     topics:
@@ -29,7 +29,7 @@ spec:
       config:
         batchSize: 2000
         batchTimeout: 2s
-        # The built-in detectors have their own state, so batches need not repeat earlier lines.
+        # The built-in detectors are stateful, so batches do not need to include earlier lines.
         lookBackLines: 0
     - name: dga-filter
       type: prefilter

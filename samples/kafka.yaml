@@ -1,4 +1,5 @@
-# A Kafka broker for trying pipelines. It has no encryption and no passwords, and loses its data when its pod ends.
+# A single Kafka broker for evaluation, without TLS or authentication. Data is stored in an emptyDir volume and is lost
+# when the pod is deleted.
 apiVersion: v1
 kind: Service
 metadata:
@@ -36,7 +37,7 @@ spec:
       containers:
         - name: kafka
           image: hamstring-broker:0.5.0
-          # The address that the broker gives to its clients, and the folder for its data.
+          # The advertised address and the data directory.
           args: [kafka-bootstrap.$(NAMESPACE).svc:9092, /var/lib/hamstring]
           env:
             - name: NAMESPACE
@@ -54,7 +55,7 @@ spec:
               cpu: 100m
               memory: 640Mi
             limits:
-              # With room for the commands send and show, which run beside the broker.
+              # Leaves headroom for the send and show commands, which run in the same container.
               memory: 1Gi
           securityContext:
             allowPrivilegeEscalation: false

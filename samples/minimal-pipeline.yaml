@@ -1,4 +1,4 @@
-# The smallest useful pipeline: a Kafka, and one stage that reads a topic and writes another.
+# A minimal pipeline: the Kafka bootstrap address, and a single stage with one input topic and one output topic.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata:

@@ -1,5 +1,7 @@
-# The stages report which log lines they processed, and the operator adds a stage that writes these reports to ClickHouse.
-# Create the Secret with the password of the database, and allow the operator to read it (rbac.secrets in the chart's values):
+# A pipeline with monitoring enabled. The stages emit records about the log lines they process, and the operator adds a
+# sink stage that stores these records in ClickHouse.
+#
+# Allow the operator to read the Secret with the database password (the rbac.secrets Helm value), and create the Secret:
 #   kubectl create secret generic clickhouse --from-literal=password=…
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline

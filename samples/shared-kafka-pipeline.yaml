@@ -1,7 +1,7 @@
-# A pipeline of one of several teams that share a Kafka cluster. The team has a prefix for its topics and logs in with OAuth.
-# spec.template holds the pod settings that all stages have in common.
+# One team's pipeline on a multi-tenant Kafka cluster, with a team topic prefix and OAuth authentication. The pod
+# settings in spec.template apply to all stages.
 #
-# The operator gets its own token from the same endpoint. The chart must allow it:
+# The operator requests its own token from the same endpoint, so allow the endpoint in the Helm values:
 #   kafka: {allowedTokenUrls: [https://login.example.com/token]}
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
@@ -21,7 +21,7 @@ spec:
       prefix: team-b.
     producerConfig:
       compression.type: lz4
-  # An identity at the cloud provider for the workers.
+  # The cloud IAM identity of the workers.
   serviceAccount:
     annotations:
       eks.amazonaws.com/role-arn: arn:aws:iam::111122223333:role/team-b
@@ -52,7 +52,7 @@ spec:
       type: detector
       inputs:
         topics: [pipeline-inspector_to_detector-first]
-      # A detector of HAMSTRING reads this topic.
+      # This topic is consumed by a HAMSTRING detector outside this pipeline.
       outputs:
         topics: [pipeline-detector_to_detector-second]
         readBy: detector

@@ -1,5 +1,5 @@
-# A stage of your own in any language: a container beside the worker that answers POST /process. sidecar/openapi.yaml describes
-# the protocol, and sidecar/detector.py is an example in Python. Its image needs Python and this file in /app.
+# A custom stage in any language, running as a sidecar container that serves POST /process. See sidecar/openapi.yaml for
+# the protocol and sidecar/detector.py for a Python example. The image must contain Python and /app/detector.py.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata:
@@ -18,7 +18,7 @@ spec:
         container:
           image: registry.example/team/odd-names:1
           command: [python3, /app/detector.py]
-          # The container stops only after the worker has finished. On Kubernetes 1.28, remove this line.
+          # Keeps the sidecar running until the worker has exited. Remove this line on Kubernetes 1.28.
           restartPolicy: Always
           resources:
             requests: {cpu: 100m, memory: 64Mi}

@@ -1,5 +1,5 @@
-# Three workers and a standby worker, which joins the consumer group as soon as one of the three has died. This needs Kafka 4.0
-# or newer, and rbac.standby in the chart's values.
+# Three active workers and one standby, which joins the consumer group immediately when an active worker fails. Requires
+# Kafka 4.0 or later and the rbac.standby Helm value.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata:

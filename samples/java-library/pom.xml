@@ -17,7 +17,7 @@
       <artifactId>hamstring-kafka</artifactId>
       <version>0.5.0</version>
     </dependency>
-    <!-- Prints the log, in which recoveries appear. -->
+    <!-- A logging backend, so that recovery log messages are visible. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>

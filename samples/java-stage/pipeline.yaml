@@ -1,5 +1,5 @@
-# Your own stages in Java: one checks and routes orders, one counts them per customer. README.md in this folder shows how to
-# run them without a cluster.
+# Two custom Java stages: "check" validates and routes orders, and "count" totals them per customer. To run the pipeline
+# locally without a cluster, see README.md in this directory.
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline
 metadata:
@@ -16,7 +16,7 @@ spec:
         topics: [accepted-orders, orders-to-review]
       processor:
         className: org.example.CheckOrders
-      # The stage gets these values in init(). On a cluster, use the address of your service.
+      # Passed to the stage's init() method. On a cluster, substitute the address of the real service.
       config:
         riskService: http://127.0.0.1:8099
       onPoison:

@@ -49,7 +49,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Otherwise a library that you have updated or removed would stay in target/dependency. -->
+      <!-- Clears target/dependency, so that no stale JARs remain after a dependency is upgraded or removed. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>

@@ -1,6 +1,5 @@
-# The orders end in the table of totals.sql, and each is added exactly once. README.md in this folder shows how to run this
-# without a cluster. On a cluster, create the table and the Secret first:
-#
+# Sums orders exactly once into the table defined in totals.sql. To run the pipeline locally without a cluster, see
+# README.md in this directory. On a cluster, first create the table and the Secret:
 #   kubectl create secret generic shop-database --from-literal=password=…
 apiVersion: hamstring.io/v1alpha1
 kind: HamstringPipeline

@@ -1,9 +1,9 @@
-"""A stage in Python: finds DNS queries for names with many digits, which malware often uses."""
+"""An example Python stage that flags DNS queries for domain names with many digits, which are typical of malware."""
 import json, os, signal, sys, time
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer  # unlike HTTPServer, it starts without a reverse DNS lookup
 
-SECONDS_PER_RECORD = float(os.environ.get("SECONDS_PER_RECORD", "0"))  # as if it asked a slow service
+SECONDS_PER_RECORD = float(os.environ.get("SECONDS_PER_RECORD", "0"))  # simulates a slow service call
 
 class Detector(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"  # one connection for all batches
@@ -38,7 +38,7 @@ class Detector(BaseHTTPRequestHandler):
     def log_request(self, *_: object) -> None:
         pass  # the worker reports failures
 
-signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
-ThreadingTCPServer.request_queue_size = 1024  # with parallelRecords, many connections open at once
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # PID 1 ignores SIGTERM by default
+ThreadingTCPServer.request_queue_size = 1024  # parallelRecords causes many simultaneous connection attempts
 ThreadingTCPServer.allow_reuse_address = ThreadingTCPServer.daemon_threads = True
 ThreadingTCPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Detector).serve_forever()

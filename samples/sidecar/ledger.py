@@ -1,4 +1,4 @@
-"""A stage in Python with state: keeps the balance of each account. It needs config.sidecar.state."""
+"""An example stateful Python stage that keeps a balance per account. Requires config.sidecar.state."""
 import json
 import os
 import signal
@@ -42,6 +42,6 @@ class Ledger(BaseHTTPRequestHandler):
         pass  # the worker reports failures
 
 
-signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # PID 1 ignores SIGTERM by default
 ThreadingTCPServer.allow_reuse_address = ThreadingTCPServer.daemon_threads = True
 ThreadingTCPServer(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Ledger).serve_forever()

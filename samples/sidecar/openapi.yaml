@@ -1,26 +1,31 @@
 openapi: 3.0.3
 info:
-  title: Sidecar of a Hamstring worker
+  title: Hamstring sidecar API
   version: v1
   description: >-
-    A sidecar processes the records of a stage. It listens on 127.0.0.1 and the port in the
-    environment variable HAMSTRING_SIDECAR_PORT. The worker sends the batches of a partition one
-    after another, in the order of their offsets. If the stage's concurrency is above 1, batches of
-    different partitions arrive at the same time. The worker can send a batch again after a failure,
-    so the answer must depend only on the request. Under a backlog, requests grow from 50 to at most
-    2,000 records while the sidecar answers quickly, unless the pipeline sets a batch size.
+    A sidecar implements the record processing of a stage. It listens on 127.0.0.1, on the port given by the
+    `HAMSTRING_SIDECAR_PORT` environment variable.
+
+
+    The worker sends each partition's batches sequentially, in offset order. If the stage's concurrency is greater than
+    1, requests for different partitions can be concurrent. A batch may be sent again after a failure, so the response
+    must depend only on the request.
+
+
+    A request contains up to 50 records. During a backlog, this limit grows to as many as 2,000 while responses are
+    fast, unless the pipeline sets a batch size.
 servers:
   - url: http://127.0.0.1:8090
 paths:
   /ready:
     get:
-      summary: Tells whether the sidecar can process records. The worker is not ready before the sidecar is.
+      summary: 'Readiness check, on which the worker''s own readiness depends.'
       responses:
         '200':
           description: The sidecar can process records.
           headers:
             Hamstring-Features: {$ref: '#/components/headers/Features'}
-        '503': {description: 'The sidecar cannot process records yet. Any other status, or no answer within a second, means the same.'}
+        '503': {description: 'The sidecar is not ready. Any other non-2xx status, or no response within 1 second, has the same effect.'}
   /process:
     post:
       summary: Processes a batch.
@@ -42,87 +47,91 @@ paths:
         '422': {$ref: '#/components/responses/Refused'}
         '500':
           description: >-
-            While GET /ready succeeds, this counts like an exception of a Java stage: the worker finds the
-            failing record, and onPoison applies. An invalid answer counts the same. Answer 503 when a service
-            that the sidecar needs is down.
+            Processing failed. If `GET /ready` succeeds, the failure is handled like an exception in a Java stage: the
+            worker isolates the failing record and applies `onPoison`. An invalid response is handled the same way. If a
+            dependency is unavailable, return 503 instead.
         default:
           description: >-
-            The sidecar cannot process records now (503, any other status, no connection). This is not the
-            fault of the records: the worker sends them again after increasing delays. If GET /ready fails too,
-            the worker leaves its group, so that another worker processes the records. Without a response in
-            time, or if the connection closes, the worker sends smaller requests. It waits at a record for which
-            that happens, and never gives it up. The worker's report names the cause.
+            Status 503, any unlisted status or a connection failure means that the sidecar is unavailable. The failure
+            is not attributed to the records, and the worker retries with backoff. If `GET /ready` also fails, the
+            worker leaves the consumer group and another worker takes over. After a timeout or a closed connection, the
+            worker sends smaller requests. A single record that still causes the failure blocks its partition, and is
+            never dead-lettered or skipped automatically. The worker report shows the cause.
 components:
   headers:
     Features:
       description: >-
-        The optional parts of the protocol that the sidecar wants, separated by commas. Send the same list in each
-        response. Older workers ignore it, so the sidecar must also accept requests without them.
-        base64: all values and states come as bytes, as with the setting values: base64.
-        repeated-keys: a key can occur several times in a request; see the field state.
-        stop: requests have stopAfter, and answers may have stop.
+        A comma-separated list of features to enable, which must be the same in every response. Older workers ignore
+        this header, so the sidecar must also handle requests without these features. With `base64`, all values and
+        states are sent as bytes, as with the `values: base64` setting. With `repeated-keys`, a key can occur more than
+        once per request (see the `state` field). With `stop`, requests contain `stopAfter` and responses may contain
+        `stop`.
       schema: {type: string, example: 'base64, repeated-keys, stop'}
   responses:
     Refused:
       description: >-
-        At least one of the records can never be processed. The worker sends the records again in
-        smaller batches until it has found it, and writes it to the dead-letter topic. If the sidecar
-        knows which record it is, it can answer 200 and list the record under rejections instead.
+        One or more records are permanently invalid. The worker retries with smaller batches to isolate these records,
+        then sends them to the dead-letter topic. If the sidecar can identify the record, it can instead return 200 with
+        an entry in `rejections`.
       content:
         text/plain:
-          schema: {type: string, description: 'The reason. The worker keeps the first 300 characters.'}
+          schema: {type: string, description: 'The reason, which is truncated to 300 characters.'}
   schemas:
     Request:
       type: object
       required: [requestId, stage, topic, partition, outputTopics, records]
       properties:
-        requestId: {type: string, description: The answer must contain the same value.}
+        requestId: {type: string, description: An ID that the response must echo.}
         stage: {type: string}
-        topic: {type: string, description: 'The topic of the records. For replayed dead letters, it is the dead-letter topic; see firstTopic.'}
+        topic: {type: string, description: 'The source topic, which is the dead-letter topic during a replay. See also `firstTopic`.'}
         partition: {type: integer}
         outputTopics: {type: array, items: {type: string}, description: The topics to which the stage can write.}
         rejectDataErrors:
           type: boolean
           description: >-
-            Only with the setting onPoison.rejectDataErrors. If the code throws a parse error, a null pointer or the like
-            for a record, the sidecar should list it under rejections and continue.
+            Present only if `onPoison.rejectDataErrors` is set. If a record causes a data error, such as a parse error
+            or null pointer, the sidecar should add the record to `rejections` and continue.
         stopAfter:
           type: object
-          description: Only with the feature stop. The sidecar should begin no further record when it has reached one of these limits.
+          description: >-
+            Present only with the `stop` feature. The sidecar should not start another record once either limit is
+            reached.
           properties:
-            millis: {type: integer, description: The time since the request has arrived.}
-            bytes: {type: integer, description: The size of the outputs and states so far.}
+            millis: {type: integer, description: 'The limit on the time since the request was received, in milliseconds.'}
+            bytes: {type: integer, description: The limit on the total size of outputs and states.}
         records: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Record'}}
     Record:
       type: object
       required: [id, offset, timestamp, headers]
       description: Contains either value or valueBase64, and either key or keyBase64.
       properties:
-        id: {type: string, description: 'Topic-partition-offset. It repeats after the topic is recreated, so it is no idempotency key.'}
-        uniqueId: {type: string, description: 'An idempotency key for calls to other services: the ID of the topic, the partition and the offset. It is the same in each attempt, and no other record has it.'}
+        id: {type: string, description: 'The record ID, in the format `topic-partition-offset`. IDs are reused when a topic is recreated, so do not use them as idempotency keys.'}
+        uniqueId: {type: string, description: 'An idempotency key for external calls, derived from the topic ID, partition and offset. Unique per record and stable across retries.'}
         offset: {type: integer, format: int64}
-        timestamp: {type: integer, format: int64, description: Milliseconds since 1970.}
+        timestamp: {type: integer, format: int64, description: Milliseconds since the Unix epoch.}
         firstTopic:
           type: string
           nullable: true
           description: >-
-            Only for a replayed dead letter: the input topic from which the record first came. Other records came from
-            the request's topic. It is null if the stage has several inputs, and the record has failed again in a replay
-            by a worker older than 0.4.0. Such a worker never sends this field.
+            The original input topic, present only for replayed dead letters. If the field is absent, the request's
+            `topic` is the original topic. The value is null if the topic is unknown, which happens when the stage has
+            multiple inputs and the record failed again in a replay by a worker older than 0.4.0. Those workers never
+            send this field.
         key: {type: string, nullable: true, description: The key as text. Null if the record has no key.}
         keyBase64: {type: string, format: byte, description: A key that is not valid UTF-8.}
         value: {nullable: true, description: The value as JSON. Null if the record has no value.}
-        valueBase64: {type: string, format: byte, description: 'A value that is not valid JSON, or is the JSON text null. With the setting values: base64, all values.'}
-        typeName: {type: string, description: 'With inputs.valueFormat: registry, the full name of the Avro record or Protobuf message, or the title of the JSON Schema. Missing if the value has none.'}
+        valueBase64: {type: string, format: byte, description: 'Used for values that are not JSON and for the JSON literal `null`. With `values: base64`, used for all values.'}
+        typeName: {type: string, description: 'The fully qualified Avro record or Protobuf message name, or the JSON Schema title. Present only with `inputs.valueFormat: registry`, and only if the value has a type name.'}
         state:
           nullable: true
           description: >-
-            Only with the setting state: true. The stored value of the record's key, as JSON. Null if the key has
-            no value, if that has expired, or if the record has no key. A key occurs only once in a request, and
-            the next request has the changes of the previous one. With the feature repeated-keys, this is still the value
-            from before the request. If an earlier record of the request has changed it and was not rejected, use that
-            change instead. If that change has a timeToLive that is over at this record's timestamp, stop before this record.
-        stateBase64: {type: string, format: byte, description: 'Replaces state if the stored value is not valid JSON. With the setting values: base64, it replaces every state that is not null.'}
+            The key's current state as JSON, present only with `state: true`. Null if there is no state, the state has
+            expired or the record has no key. Each key occurs at most once per request, and each request reflects the
+            updates of the previous request. With `repeated-keys`, this field contains the state at the start of the
+            request. If an earlier record in the same request updated the state and was not rejected, the sidecar must
+            use that update instead. If that update's `timeToLive` has elapsed at this record's timestamp, the sidecar
+            must stop before this record.
+        stateBase64: {type: string, format: byte, description: 'Sent instead of `state` if the state is not JSON. With `values: base64`, used for all non-null states.'}
         headers: {type: array, items: {$ref: '#/components/schemas/Header'}}
     Header:
       type: object
@@ -135,49 +144,53 @@ components:
       type: object
       required: [requestId]
       description: >-
-        Each record of the request, up to its stop, must be either a source of an output, or dropped, or rejected.
-        Otherwise the answer is invalid.
+        Every record in the request (before `stop`, if present) must be the source of an output, dropped or rejected.
+        Otherwise, the response is invalid.
       properties:
         requestId: {type: string}
         outputs: {type: array, items: {$ref: '#/components/schemas/Output'}}
         drops: {type: array, items: {$ref: '#/components/schemas/Drop'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/Rejection'}}
-        states: {type: array, items: {$ref: '#/components/schemas/State'}, description: 'Only with the setting state: true. A record that is not listed keeps the state of its key.'}
+        states: {type: array, items: {$ref: '#/components/schemas/State'}, description: 'State updates, only with `state: true`. If a record is not listed, the state of its key is unchanged.'}
         stop: {$ref: '#/components/schemas/Stop'}
     Stop:
       type: object
       required: [id]
       description: >-
-        Only if the request has stopAfter. The answer then covers only the records before this one. The worker keeps
-        their results, and sends the others again. A stop at the first record needs a cause.
+        Indicates that the response covers only the records before this one. The worker keeps their results and sends
+        the remaining records again. Allowed only if the request contains `stopAfter`. Stopping at the first record
+        requires a `cause`.
       properties:
         id: {type: string, description: The first record without a result.}
         cause:
           type: string
           enum: [failed, undecided, unavailable]
-          description: How the call for this record has ended, like the status 500, a timeout or the status 503. Leave it out if there was no call.
-        reason: {type: string, description: 'The reason, for people. At most 1,000 characters.'}
-        exception: {type: string, description: 'With the cause failed: the type of the exception, for the dead letter. The worker keeps the first 200 characters.'}
-        stackTrace: {type: string, description: 'With the cause failed: the stack trace, for the dead letter. The worker keeps the first 8,000 characters.'}
-        location: {type: string, description: 'With the cause failed: the file and line of the stage that have failed, for the status.'}
+          description: >-
+            The failure category. `failed` is equivalent to status 500, `undecided` to a timeout, and `unavailable` to
+            status 503. Omit this field if the record was not attempted.
+        reason: {type: string, description: 'A human-readable reason of up to 1,000 characters.'}
+        exception: {type: string, description: 'The exception type for the dead letter, truncated to 200 characters. Only with `cause: failed`.'}
+        stackTrace: {type: string, description: 'The stack trace for the dead letter, truncated to 8,000 characters. Only with `cause: failed`.'}
+        location: {type: string, description: 'The file and line of the failure in the stage code, shown in the pipeline status. Only with `cause: failed`.'}
         serviceStatus:
           type: integer
           description: >-
-            With the cause failed: the HTTP status with which a service has answered the sidecar. With 429, 502, 503 or 504,
-            the worker tries the record for onPoison.outageTolerance, even if other records succeed.
+            The HTTP status that the sidecar received from a service it called. For 429, 502, 503 and 504, the record is
+            retried for the duration of `onPoison.outageTolerance`, even if other records succeed. Only with `cause:
+            failed`.
     Output:
       type: object
       required: [sources]
       properties:
-        topic: {type: string, description: 'An output topic, or the name of a following stage. Can be omitted if the stage has only one output topic.'}
+        topic: {type: string, description: The name of an output topic or downstream stage. Optional if there is only one output topic.}
         key: {type: string, nullable: true}
         keyBase64: {type: string, format: byte}
-        value: {nullable: true, description: Any JSON value. The worker writes it without spaces.}
+        value: {nullable: true, description: 'Any JSON value, which is serialized without whitespace.'}
         valueBase64: {type: string, format: byte, description: The value as bytes.}
         headers: {type: array, items: {$ref: '#/components/schemas/Header'}, description: 'The worker adds traceparent, tracestate and baggage of the first source, unless they are set here.'}
-        sources: {type: array, minItems: 1, items: {type: string}, description: The ids of the records from which this output was made.}
-        timestamp: {type: integer, format: int64, minimum: 0, description: Milliseconds since 1970. The default is the timestamp of the newest source.}
-        partition: {type: integer, minimum: 0, description: 'The partition of the topic. By default, the key decides.'}
+        sources: {type: array, minItems: 1, items: {type: string}, description: The IDs of the input records from which this output is derived.}
+        timestamp: {type: integer, format: int64, minimum: 0, description: Milliseconds since the Unix epoch. Defaults to the timestamp of the newest source record.}
+        partition: {type: integer, minimum: 0, description: 'The target partition. By default, the partition is determined by the key.'}
     Drop:
       type: object
       required: [id, rule]
@@ -187,19 +200,19 @@ components:
     Rejection:
       type: object
       required: [id, reason]
-      description: A record that can never be processed. The worker writes it to the dead-letter topic without trying again.
+      description: 'A permanently invalid record, which is sent to the dead-letter topic without retries.'
       properties:
         id: {type: string}
-        reason: {type: string, description: 'The reason, for people. At most 1,000 characters.'}
-        exception: {type: string, description: 'The type of the exception that has caused it, for the dead letter.'}
-        stackTrace: {type: string, description: 'With exception: its stack trace, for the dead letter.'}
+        reason: {type: string, description: 'A human-readable reason of up to 1,000 characters.'}
+        exception: {type: string, description: 'The type of the underlying exception, included in the dead letter.'}
+        stackTrace: {type: string, description: 'The stack trace, included in the dead letter. Only together with `exception`.'}
     State:
       type: object
       required: [id]
       additionalProperties: false
       description: >-
-        The next state of a record's key. It contains either value or valueBase64. The worker commits it together
-        with the outputs and the offset. It stores the change of a dropped record, and ignores that of a rejected one.
+        A state update for a record's key, committed atomically with the outputs and the offset. Set `value` or
+        `valueBase64`, but not both. The update is applied for dropped records and ignored for rejected records.
       properties:
         id: {type: string, description: The id of the record. The record must have a key.}
         value: {nullable: true, description: Any JSON value. Null deletes the state.}

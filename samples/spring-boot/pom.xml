@@ -47,7 +47,7 @@
   </dependencies>
 
   <repositories>
-    <!-- A copy of the folder "repository" of Hamstring's package. -->
+    <!-- Copied from the "repository" directory of the Hamstring distribution package. -->
     <repository>
       <id>hamstring</id>
       <url>file://${project.basedir}/repository</url>

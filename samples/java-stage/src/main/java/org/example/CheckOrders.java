@@ -16,7 +16,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** Asks a service about each order, and routes it to one of two topics. */
+/**
+ * Checks each order with the risk service, and routes the order to the accepted or review topic.
+ */
 public final class CheckOrders implements RecordProcessor {
 
   static final String ACCEPTED = "accepted-orders";
@@ -42,15 +44,16 @@ public final class CheckOrders implements RecordProcessor {
     try {
       order = Order.parse(record.text());
     } catch (JsonParseException invalid) {
-      // Another attempt would not help, so the record goes to the dead-letter topic at once.
+      // A retry cannot succeed, so send the record to the dead-letter topic immediately.
       throw new RecordRejectedException(invalid.getMessage());
     }
     var topic = isRisky(order) ? REVIEW : ACCEPTED;
-    // With this key, all orders of a customer reach the same partition of the next stage.
+    // Key by customer, so that all of a customer's orders reach the same partition of the
+    // downstream stage.
     output.headers(record.headers()).send(topic, order.customer().getBytes(UTF_8), record.value());
   }
 
-  /** After a crash, the worker may ask about an order again. */
+  /** Calls the risk service. After a crash, the call can be repeated for the same order. */
   private boolean isRisky(Order order) throws ProcessorUnavailableException, InterruptedException {
     var request =
         HttpRequest.newBuilder(service.resolve("/risk?cents=" + order.cents()))
@@ -63,7 +66,8 @@ public final class CheckOrders implements RecordProcessor {
       }
       return "high".equals(response.body());
     } catch (IOException failure) {
-      // The order is not at fault. It waits until the service is back, however long that takes.
+      // This is a service outage, not a bad record. The record is retried indefinitely until the
+      // service recovers.
       throw new ProcessorUnavailableException(service + " failed: " + failure, failure);
     }
   }

@@ -6,7 +6,10 @@ import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulRecordProcessor;
 
-/** Writes a customer's totals after each order. A crash neither resets nor doubles them. */
+/**
+ * Emits the customer's running totals for each order. No order is lost or counted twice after a
+ * crash.
+ */
 public final class CountOrders implements StatefulRecordProcessor {
 
   private static final Gson GSON = new Gson();

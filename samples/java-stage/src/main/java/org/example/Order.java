@@ -3,7 +3,7 @@ package org.example;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 
-/** The value of a record. */
+/** An order, parsed from the JSON value of a Kafka record. */
 record Order(String id, String customer, long cents) {
 
   private static final Gson GSON = new Gson();

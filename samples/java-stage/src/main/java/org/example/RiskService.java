@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** A small service on this machine for trying the job. It finds large orders risky. */
+/** A stub risk service for running the sample locally. It rates large orders as high risk. */
 public final class RiskService {
 
   private static final int PORT = 8099;

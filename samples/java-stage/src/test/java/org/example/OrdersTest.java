@@ -21,7 +21,8 @@ class OrdersTest {
 
   private HttpServer service;
 
-  // The driver processes each batch twice, as a worker may do after a failure, and compares.
+  // The test driver runs each batch twice, to simulate a retry after a failure, and checks that the
+  // results match.
   private StageTestDriver<Void> check;
 
   @BeforeEach

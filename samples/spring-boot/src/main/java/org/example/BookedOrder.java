@@ -6,7 +6,10 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** A row of {@code orders}. No constraint prevents a second row for an order; the sink does. */
+/**
+ * A row in the {@code orders} table. The order ID has no unique constraint, because the sink
+ * prevents duplicates.
+ */
 @Entity
 @Table(name = "orders")
 class BookedOrder {

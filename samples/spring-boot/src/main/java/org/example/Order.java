@@ -1,4 +1,4 @@
 package org.example;
 
-/** A record of the topic {@code orders}, which has it as JSON. */
+/** The JSON value of a record in the {@code orders} topic. */
 record Order(long id, String customer, long cents) {}

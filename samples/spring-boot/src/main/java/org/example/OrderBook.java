@@ -3,7 +3,7 @@ package org.example;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An ordinary service. It need not check whether it has seen an order before. */
+/** An ordinary Spring service, which requires no deduplication logic. */
 @Service
 class OrderBook {
 

@@ -5,7 +5,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 
-/** What a customer has ordered so far. */
+/** The running total of a customer's orders. */
 @Entity
 @Table(name = "totals")
 class Total {
@@ -13,7 +13,10 @@ class Total {
   @Id private String customer;
   private long cents;
 
-  /** It is null until the row exists, so Spring Data never overwrites a row with a new total. */
+  /**
+   * Null until the first insert, so that Spring Data inserts a new entity instead of overwriting an
+   * existing row.
+   */
   @Version private Long version;
 
   protected Total() {}

@@ -7,7 +7,7 @@ import org.springframework.data.repository.CrudRepository;
 
 interface TotalRepository extends CrudRepository<Total, String> {
 
-  /** The lock keeps the total right if a customer's orders are in several partitions. */
+  /** Locks the row to prevent lost updates when a customer's orders span multiple partitions. */
   @Lock(LockModeType.PESSIMISTIC_WRITE)
   Optional<Total> findByCustomer(String customer);
 }
