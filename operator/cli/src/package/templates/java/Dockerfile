@@ -1,5 +1,6 @@
-# The worker's image with your stages and their libraries. README.md shows how to build it.
+# Adds your stages and their dependencies to the worker image. For build instructions, see README.md.
 ARG WORKER=hamstring-worker:@version@
 FROM ${WORKER}
-# The pod does not run as root. Some builders also give this mode to the folder, so it is not 644.
+# The pod runs as a non-root user, so the files must be world-readable. The mode is 755 instead of 644 because some
+# image builders also apply it to the directory.
 COPY --chmod=755 target/stages.jar target/dependency/*.jar /opt/hamstring/jars/

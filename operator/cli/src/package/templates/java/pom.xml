@@ -13,7 +13,7 @@
   </properties>
 
   <dependencies>
-    <!-- "provided", because the worker has it. -->
+    <!-- The scope is "provided" because the worker image already includes the stage API. -->
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-stage-api</artifactId>
@@ -63,7 +63,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.0</version>
       </plugin>
-      <!-- Otherwise a library that you have updated or removed would stay in target/dependency. -->
+      <!-- Clears target/dependency, so that no stale JARs remain after a dependency is upgraded or removed. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <version>3.5.0</version>

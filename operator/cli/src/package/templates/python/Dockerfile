@@ -1,11 +1,11 @@
-# The image of the sidecar. README.md shows how to build it.
+# The sidecar image. For build instructions, see README.md.
 FROM docker.io/library/python:3.13-slim
-# What the stage prints appears in the log at once.
+# Disable buffering, so that print() output appears in the container log immediately.
 ENV PYTHONUNBUFFERED=1
 COPY requirements.txt /app/
 RUN python3 -m pip install --no-cache-dir -r /app/requirements.txt
-# All files of the project, except those that .dockerignore lists.
+# Copy the whole project, except for the entries in .dockerignore.
 COPY . /app/
 WORKDIR /app
-# The pod does not run as root, and your files may be private.
+# The pod runs as a non-root user, and the copied files might be readable only by their owner.
 RUN chmod -R a+rX /app

@@ -1,4 +1,4 @@
-"""Writes a customer's totals after each order. A crash neither resets nor doubles them."""
+"""Emits the customer's running totals for each order. No order is lost or counted twice after a crash."""
 
 import os
 

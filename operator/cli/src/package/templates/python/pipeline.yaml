@@ -27,7 +27,7 @@ spec:
           # Settings for your code. Quote numbers and booleans.
           env:
             - {name: MAX_ORDER_CENTS, value: "1000000"}
-          # The container stops only after the worker has finished. On Kubernetes 1.28, remove this line.
+          # Keeps the sidecar running until the worker has exited. Remove this line on Kubernetes 1.28.
           restartPolicy: Always
           resources:
             requests: {cpu: 100m, memory: 64Mi}

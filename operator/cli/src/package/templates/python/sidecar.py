@@ -1,6 +1,7 @@
-"""The HTTP server through which a Hamstring worker calls a stage, one function call for each record or batch.
+"""An HTTP server that connects a Hamstring worker to your stage function.
 
-To update this file, copy it from a project that "hamstring new DIR --language python" has just written.
+The function is invoked once per record or once per batch. To upgrade this file, copy it from a new project:
+  hamstring new DIR --language python
 """
 
 from __future__ import annotations
@@ -40,13 +41,13 @@ Time = Union[int, datetime, None]
 
 
 class Rejected(Exception):
-    """Raise it for a record that can never be processed. It has the same effect as Output.reject."""
+    """Raise this exception when a record is permanently invalid. Equivalent to Output.reject."""
 
 
 class Unavailable(Exception):
-    """Raise it when a service is down. The worker then tries the record again until it succeeds.
+    """Raise this exception during a service outage. The worker retries the record indefinitely.
 
-    A failed connection has the same effect, so you need not catch it.
+    Connection errors are handled the same way, so you can let them propagate.
     """
 
 
@@ -56,13 +57,13 @@ class Record:
 
     key: TextOrBytes  # text if it is UTF-8, otherwise bytes; None if the record has no key
     value: Any  # parsed if it is JSON, otherwise bytes; None for a tombstone
-    state: Any = None  # what set_state has last stored for this key, in the same form as the value
+    state: Any = None  # the key's current state, from the latest set_state; decoded like value
     topic: str = ""  # for a replayed dead letter, the dead-letter topic
-    timestamp: int = 0  # milliseconds since 1970
-    unique_id: str = ""  # the same in each attempt: an idempotency key for calls to other systems
-    headers: Sequence[Header] = ()  # names and values in their order; a name can occur several times
+    timestamp: int = 0  # milliseconds since the Unix epoch
+    unique_id: str = ""  # idempotency key for external calls; stable across retries
+    headers: Sequence[Header] = ()  # ordered (name, value) pairs; names can repeat
     type_name: str | None = None  # the name of the value's type in a schema registry, such as "bank.Withdrawn"
-    first_topic: str | None = ""  # the input topic from which it first came, also in a replay; None if that is unknown
+    first_topic: str | None = ""  # original input topic, even for a replayed dead letter; None if unknown
     _value_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _state_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _shallow_copy: dict[str, Any] | None = field(default=None, init=False, repr=False, compare=False)
@@ -77,17 +78,23 @@ class Record:
 
     @property
     def value_bytes(self) -> bytes | None:
-        """The value as it is in Kafka. Use it for binary formats, because some of their values look like JSON."""
+        """Returns the value as raw bytes.
+
+        Use this property for binary formats, because some binary values happen to be valid JSON.
+        """
         return _encode(self.value) if self._value_bytes is None else self._value_bytes
 
     @property
     def state_bytes(self) -> bytes | None:
-        """The state as it is stored. Use it if you store bytes."""
+        """Returns the state as raw bytes, for stages that store bytes."""
         return _encode(self.state) if self._state_bytes is None else self._state_bytes
 
     @property
     def exact_value(self) -> Any:
-        """The value with a Decimal in place of each float, which has only 15 exact digits. Use it for money."""
+        """Returns the value with floating-point numbers parsed as Decimal.
+
+        Use this property for monetary amounts, because a float is precise to only 15 digits.
+        """
         return _decode(self.value_bytes, _PARSE_EXACTLY)
 
     @property
@@ -97,7 +104,7 @@ class Record:
 
     @property
     def text(self) -> str | None:
-        """The value as text, such as a line of CSV. It rejects the record if the value is not UTF-8."""
+        """Returns the value as UTF-8 text, such as a CSV line. Invalid UTF-8 rejects the record."""
         value = self.value_bytes
         try:
             return None if value is None else value.decode()
@@ -106,10 +113,11 @@ class Record:
 
 
 class Output:
-    """What a stage makes of one record. A record for which it sends nothing is dropped.
+    """Collects the results for one input record. If nothing is sent, the record is dropped.
 
-    Use it before your function returns. Later, a result is lost: that is logged once, and raises RuntimeError
-    unless another call of your function runs on that thread.
+    An Output is valid only until the stage function returns. If it is used later, the result is lost and an error is
+    logged on the first occurrence. RuntimeError is also raised, unless the calling thread is inside another invocation
+    of the stage function.
     """
 
     def __init__(self, source: Record | None = None, has_topics: bool = True) -> None:
@@ -117,17 +125,19 @@ class Output:
         self._source = source
         self._has_topics = has_topics
         self._sent: list[tuple[str | None, TextOrBytes, bytes | None, int | None, Sequence[Header]]] = []
-        self._state: tuple[bytes | None, str | None, float] | None = None  # also the time to live in ms
+        self._state: tuple[bytes | None, str | None, float] | None = None  # value, TTL string, TTL in milliseconds
         self._has_succeeded = False  # whether the function has returned without a failure or a rejection
 
     def send(
         self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = (), timestamp: Time = None
     ) -> None:
-        """Writes a record to an output topic or a following stage; by default to all of them.
+        """Sends a record to the output topic or downstream stage given by "to", or by default to all of them.
 
-        Bytes are written as they are, None as a tombstone, and any other value as JSON, so a str gets quotes.
-        A Decimal keeps its digits. The record's own value keeps its exact bytes unless you have changed it.
-        The timestamp is milliseconds since 1970, or a datetime with a time zone; by default that of the input record.
+        A bytes value is written unchanged, and None produces a tombstone. Any other value is encoded as JSON, so a str
+        is quoted. A Decimal keeps its digits, and an unmodified record.value is forwarded as its original bytes.
+
+        The timestamp is either milliseconds since the Unix epoch or a timezone-aware datetime. It defaults to the
+        timestamp of the input record.
         """
         if to is None and not self._has_topics:
             raise RuntimeError("the stage has no output topic; set outputs.topics in the pipeline")
@@ -140,19 +150,20 @@ class Output:
             key = _bytes_of(key, "a key") if not isinstance(key, str) else key.encode().decode()  # refuses surrogates
         millis = None if timestamp is None else _millis(timestamp)
         self._sent.append((to, key, _encode(value), millis, _header_list(headers) if headers else ()))
-        if self._has_succeeded:  # checked last, so that no send can slip between the check and the answer
+        if self._has_succeeded:  # checked after the append to avoid a race with building the response
             _LOSSES.report("send a record")
 
     def send_text(
         self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = (), timestamp: Time = None
     ) -> None:
-        """Writes a text as it is, without quotes."""
+        """Like send, but writes the string verbatim, without JSON quoting."""
         self.send(key, _bytes_of(text, "a text"), to, headers, timestamp)
 
     def set_state(self, value: Any, time_to_live: str | timedelta | None = None) -> None:
-        """Stores JSON or bytes for the record's key. None deletes the state.
+        """Stores a JSON value or bytes as the state of the record's key. None deletes the state.
 
-        It lasts for ever, or for a timedelta or a time such as "1h30m", with the units d, h, m, s and ms.
+        By default, the state does not expire. time_to_live is a timedelta or a string such as "1h30m", with the units
+        d, h, m, s and ms.
         """
         duration, millis = (None, math.inf) if time_to_live is None else _duration(time_to_live)
         self._state = (_encode(value), duration, millis)
@@ -160,30 +171,30 @@ class Output:
             _LOSSES.report("change the state")
 
     def reject(self, reason: str) -> None:
-        """Sends the input record to the dead-letter topic, and discards its outputs and its change of the state."""
+        """Sends the input record to the dead-letter topic, and discards its outputs and state update."""
         self.rejection = reason
         if self._has_succeeded:
             _LOSSES.report("reject a record")
 
     def _checked(self) -> Output:
-        """Fails a test that reads this output after a result was lost."""
+        """Raises AssertionError when a test reads this output after a result has been lost."""
         if self._has_succeeded:
             _LOSSES.fail_test()
         return self
 
     @property
     def sent(self) -> list[tuple[str | None, TextOrBytes, Any]]:
-        """For tests: the destination, key and value of each output. A value has the same form as Record.value."""
+        """Returns (destination, key, value) per output, with values decoded like Record.value. For tests."""
         return [(to, key, _decode(value)) for to, key, value, *_ in self._checked()._sent]
 
     @property
     def sent_bytes(self) -> list[tuple[str | None, bytes | None, bytes | None]]:
-        """For tests: the same, exactly as it is written. Use it for text, bytes and decimals."""
+        """Like sent, but returns raw bytes. For tests of text, bytes and decimals."""
         return [(to, _bytes_of(key, "a key"), value) for to, key, value, *_ in self._checked()._sent]
 
     @property
     def stored_bytes(self) -> bytes | None:
-        """For tests: the value that set_state has got, exactly as it is stored."""
+        """Returns the raw bytes of the value passed to set_state. For tests."""
         state = self._checked()._state
         return None if state is None else state[0]
 
@@ -194,12 +205,12 @@ class Output:
 
     @property
     def sent_timestamps(self) -> list[int | None]:
-        """For tests: the timestamp of each output in milliseconds; None if it has that of the input record."""
+        """Returns each output's timestamp in milliseconds, or None if inherited from the input. For tests."""
         return [millis for *_, millis, _ in self._checked()._sent]
 
     @property
     def state_change(self) -> dict[str, Any] | None:
-        """For tests: the value that set_state has got, and its timeToLive if it has one."""
+        """Returns a dict with the value passed to set_state, and timeToLive if set. For tests."""
         state = self._checked()._state
         if state is None:
             return None
@@ -208,7 +219,7 @@ class Output:
 
 
 class _InCall(threading.local, ContextDecorator):
-    """Counts the calls of the stage that run on this thread."""
+    """The thread-local depth of active stage invocations."""
 
     depth = 0
 
@@ -220,21 +231,20 @@ class _InCall(threading.local, ContextDecorator):
 
 
 class _Losses:
-    """The results that have come after their function had returned."""
+    """Tracks results that were produced after the stage function returned."""
 
     def __init__(self) -> None:
         self._first = threading.Lock()  # never released
-        self._unseen: str | None = None  # the latest message that has failed no test yet
+        self._unseen: str | None = None  # the most recent message that has not yet been raised in a test
 
     def report(self, action: str) -> None:
         self._unseen = message = (
-            f"the stage has lost a result: it tried to {action} after its function had returned. Wait for your other"
-            " threads before you return, and keep no output for later. To overlap calls, see"
-            " operator/docs/concurrency.md"
+            f"the stage has lost a result: it tried to {action} after its function returned; join other threads before"
+            " returning, and do not retain Output objects; for concurrent calls, see operator/docs/concurrency.md"
         )
         if self._first.acquire(blocking=False):
-            print(f"ERROR {message}\n", end="", file=sys.stderr, flush=True)  # one write, which no thread can split
-        if _IN_CALL.depth == 0:  # in a call, it would fail a record that is not at fault
+            print(f"ERROR {message}\n", end="", file=sys.stderr, flush=True)  # one write, so threads cannot interleave
+        if _IN_CALL.depth == 0:  # raising inside another invocation would fail an unrelated record
             raise RuntimeError(message)
 
     def fail_test(self) -> None:
@@ -247,28 +257,32 @@ _IN_CALL = _InCall()
 _LOSSES = _Losses()
 
 Stage = Callable[[Record, Output], object]
-Batch = list[tuple[Record, Output]]  # records of one partition in their order, each with its own output
+Batch = list[tuple[Record, Output]]  # records of one partition in offset order, with one Output per record
 BatchStage = Callable[[Batch], object]
 _Response = Optional[tuple[int, str]]  # the status and the body; None closes the connection
 
 
 def serve(stage: Stage) -> None:
-    """Calls the stage for each record, until the process is stopped."""
+    """Runs the server and invokes the stage once per record. Blocks until the process is terminated."""
     _require_plain(stage)
     _serve(lambda request: _respond(request, stage))
 
 
 def serve_batches(stage: BatchStage) -> None:
-    """Calls a stage without state for each batch, until the process is stopped.
+    """Runs the server and invokes a stateless stage once per batch. Blocks until the process is terminated.
 
-    An exception discards all outputs of the call. The worker then halves the batch, until a record fails on its own.
+    If the stage raises an exception, all outputs of that invocation are discarded, and the worker bisects the batch to
+    isolate the failing record.
     """
     _require_plain(stage)
     _serve(lambda request: _respond_to_batch(request, stage))
 
 
 def run_record(stage: Stage, record: Record) -> Output:
-    """For tests: returns the output of the record, and raises what the stage raises."""
+    """Runs the stage on one record and returns its Output. For tests.
+
+    Exceptions raised by the stage propagate to the caller.
+    """
     _require_plain(stage)
     output = Output(record)
     with _IN_CALL:
@@ -278,7 +292,10 @@ def run_record(stage: Stage, record: Record) -> Output:
 
 
 def run_batch(stage: BatchStage, records: Sequence[Record]) -> list[Output]:
-    """For tests: returns the output of each record. It halves a batch after Rejected, and raises other exceptions."""
+    """Runs a batch stage and returns one Output per record. For tests.
+
+    If the stage raises Rejected, the batch is bisected. Other exceptions propagate to the caller.
+    """
     _require_plain(stage)
     batch = [(record, Output(record)) for record in deepcopy(records)]
     try:
@@ -308,7 +325,10 @@ def _call(stage: Stage, record: Record, output: Output) -> None:
 
 
 def _require_finished(returned: object) -> None:
-    """A wrapper can hide a function from _require_plain. Its records would look as if it had dropped them."""
+    """Detects async and generator functions that a wrapper hid from _require_plain.
+
+    Without this check, their records would appear to be dropped.
+    """
     if isinstance(returned, CoroutineType):
         returned.close()  # or Python warns that it was never awaited
     if isinstance(returned, (CoroutineType, GeneratorType, AsyncGeneratorType)):
@@ -327,7 +347,7 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
             body = self.rfile.read(int(self.headers["Content-Length"]))
             try:
                 response = respond(json.loads(body))
-            except Exception as failure:  # such as a destination that is no text; the worker finds the record
+            except Exception as failure:  # for example, a non-string destination; the worker isolates the record
                 _log_exception()
                 response = 500, repr(failure)
             except BaseException:  # such as SystemExit; without a response, the record stays undecided
@@ -346,7 +366,7 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)
-            except ConnectionError:  # the worker has stopped waiting, and reports that
+            except ConnectionError:  # the worker timed out, and reports the timeout itself
                 self.close_connection = True
 
         def log_request(self, *_: object) -> None:
@@ -355,9 +375,9 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
     class Server(ThreadingTCPServer):  # HTTPServer does a reverse DNS lookup at startup, which can be slow on macOS
         allow_reuse_address = True
         daemon_threads = True
-        request_queue_size = 1024  # with parallelRecords, many connections open at once
+        request_queue_size = 1024  # parallelRecords causes many simultaneous connection attempts
 
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # the first process of a container would ignore it
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # PID 1 ignores SIGTERM by default
     Server(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Handler).serve_forever()
 
 
@@ -384,7 +404,7 @@ def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
     items = request["records"]
     if "state" in items[0] or "stateBase64" in items[0]:
         return 503, "a batch function has no state; set config.sidecar.state to false, or use serve"
-    if len(items) == 1:  # only then may a failure name its record
+    if len(items) == 1:  # a failure can be attributed to a record only in a single-record batch
         return _respond(request, lambda record, output: _call_batch(stage, [(record, output)]))
     result = _Answer(request)
     has_topics = bool(request["outputTopics"])
@@ -399,7 +419,7 @@ def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
         cause, reason = _describe(failure)
         if cause == "unavailable":
             return 503, reason
-        # Without a response, the worker also learns that a batch of this size may be too slow.
+        # Closing the connection signals to the worker that the batch may be too large or too slow.
         return None if cause == "undecided" or _try_later(failure) else (500, reason)
     for item, (record, output) in zip(items, batch):
         result.add(item, record.key, output)
@@ -415,9 +435,12 @@ def _call_batch(stage: BatchStage, batch: Batch) -> None:
         raise Unavailable("a batch function cannot call set_state; use serve, and set config.sidecar.state to true")
 
 
-@_IN_CALL  # once for all records, because it costs as much as a small stage
+@_IN_CALL  # entered per request, not per record, because the overhead is comparable to that of a small stage
 def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
-    """Calls the stage for the records of a request, until one fails or the worker needs the answer."""
+    """Runs the stage on the records of a request.
+
+    Stops early at the first failure, or at the worker's time or size limit (stopAfter).
+    """
     limits = request.get("stopAfter", {"millis": math.inf, "bytes": math.inf})
     deadline = time.monotonic() + limits["millis"] / 1000
     max_size = limits["bytes"]
@@ -455,10 +478,13 @@ class _Answer:
         self.size = 0  # roughly, in bytes
         self._topic: str = request["topic"]
         self._output_topics: list[str] = request["outputTopics"]
-        self._changes: dict[TextOrBytes, tuple[bytes | None, float]] = {}  # the state, and until when it surely lasts
+        self._changes: dict[TextOrBytes, tuple[bytes | None, float]] = {}  # state and earliest expiry time per key
 
     def record_of(self, item: dict[str, Any]) -> Record | None:
-        """Returns None if the state may have expired within this request. Only the worker can decide that."""
+        """Builds a Record, or returns None if the key's state may have expired during the request.
+
+        Only the worker decides whether state has expired.
+        """
         key = a2b_base64(item["keyBase64"]) if "keyBase64" in item else item.get("key")
         value = a2b_base64(item["valueBase64"]) if "valueBase64" in item else _inline(item.get("value"))
         if key in self._changes:
@@ -524,7 +550,10 @@ class _Answer:
 
 
 def _failure_fields(failure: Exception) -> dict[str, Any]:
-    """Describes a failure for the worker and the dead letter. A long traceback keeps its end, where it has failed."""
+    """Returns the failure details for the worker and the dead letter.
+
+    A long traceback is truncated at the start, because the end shows where the failure occurred.
+    """
     cause, reason = _describe(failure)
     fields: dict[str, Any] = {"cause": cause, "reason": reason[:_MAX_MESSAGE]}
     if cause == "failed":
@@ -542,7 +571,7 @@ def _failure_fields(failure: Exception) -> dict[str, Any]:
 
 @lru_cache(maxsize=1_000)
 def _print_once(_exception: str, _location: str) -> None:
-    """Prints the current exception unless it is known, because malformed records can be frequent."""
+    """Prints a traceback once per exception type and location, because there may be many malformed records."""
     _log_exception()
 
 
@@ -560,7 +589,10 @@ def _printable(text: str) -> str:
 
 
 def _location(failure: Exception) -> str:
-    """The last line of the stage's own code, which is in the folder of its function or of this file."""
+    """Returns file:line for the innermost frame in user code.
+
+    User code is any code in the directory of the stage function or of this file.
+    """
     lines = [(frame.f_code.co_filename, number) for frame, number in traceback.walk_tb(failure.__traceback__)]
     files = list(dict.fromkeys(file for file, _ in lines))
     folders = tuple(os.path.dirname(file) + os.sep for file in files[:2])
@@ -571,7 +603,10 @@ def _location(failure: Exception) -> str:
 
 
 def _try_later(failure: Exception) -> int | None:
-    """The status with which a service has said "try later" to urllib, requests, httpx or gRPC."""
+    """Returns the retryable HTTP status (429, 502, 503 or 504) in an exception, or None.
+
+    Supports exceptions from urllib, requests, httpx and gRPC.
+    """
     for cause in _causes(failure):
         name = type(cause).__name__
         status = getattr(getattr(cause, "response", None), "status_code", None)
@@ -587,7 +622,10 @@ def _try_later(failure: Exception) -> int | None:
 
 
 def _is_data_error(failure: Exception) -> bool:
-    """Only "raise from" passes one on: a handled KeyError may be a miss in a cache, before a service has failed."""
+    """Returns whether the failure is a data error, following only explicit causes ("raise from").
+
+    The implicit context could be a handled KeyError, such as a cache miss, that preceded a service failure.
+    """
     for cause in _causes(failure):
         if isinstance(cause, OSError):  # an invalid certificate is also a ValueError
             break
@@ -599,7 +637,10 @@ def _is_data_error(failure: Exception) -> bool:
 
 
 def _describe(failure: Exception) -> tuple[str, str]:
-    """Returns how the call has ended, and why. Libraries wrap exceptions, so all causes count."""
+    """Returns the failure category and reason.
+
+    Inspects the whole cause chain, because libraries wrap exceptions.
+    """
     causes = list(_causes(failure))
     for cause in causes:
         if isinstance(cause, Unavailable):
@@ -617,14 +658,14 @@ def _is_outage(cause: BaseException) -> bool:
 
 def _is_database_outage(cause: BaseException) -> bool:
     if _classes(cause, "sqlalchemy") & {"PendingRollbackError", "ResourceClosedError"}:
-        return bool(_LOST_BY_SQLALCHEMY.search(str(cause)))  # these follow a loss, and have no cause
+        return bool(_LOST_BY_SQLALCHEMY.search(str(cause)))  # raised after a lost connection, with no cause attached
     if getattr(cause, "connection_invalidated", None) is True:
         return True
-    if state := _sql_state(cause):  # a FATAL error ends the session, whichever state a server or pooler gives it
+    if state := _sql_state(cause):  # FATAL terminates the session, whichever SQLSTATE the server or pooler sends
         diagnostic = getattr(cause, "diag", None)
         severities = [getattr(diagnostic, name, None) for name in ("severity", "severity_nonlocalized")]
         return "FATAL" in severities or bool(_TRANSIENT_SQL_STATES.fullmatch(state))
-    # Without a state, the error is the client's own.
+    # An error without a SQLSTATE originated in the client.
     classes = _classes(cause, "psycopg", "psycopg2")
     if "OperationalError" in classes:
         return "PipelineAborted" not in classes and "number of parameters" not in str(cause)
@@ -651,14 +692,17 @@ def _sql_state(cause: BaseException) -> str:
 
 
 def _grpc_status(cause: Any) -> tuple[str, str]:
-    """The name of the status and its details, or two empty texts."""
+    """Returns the gRPC status name and details, or two empty strings for a non-gRPC error."""
     if "RpcError" in _classes(cause, "grpc") and all(callable(getattr(cause, m, None)) for m in ("code", "details")):
         return getattr(cause.code(), "name", ""), str(cause.details())
     return "", ""
 
 
 def _classes(value: object, *packages: str) -> set[str]:
-    """The names of its classes that are in these packages, which a project need not have."""
+    """Returns the names of the value's class and base classes that are defined in the given packages.
+
+    The packages are not imported, because they may not be installed.
+    """
     return {kind.__name__ for kind in type(value).__mro__ if kind.__module__.partition(".")[0] in packages}
 
 
@@ -683,7 +727,10 @@ def _refuse(constant: str) -> NoReturn:
 
 
 def _without_numpy(value: Any) -> Any:
-    """Turns numpy's numbers, booleans and arrays into Python's. Not its times, which would become bare numbers."""
+    """Converts NumPy numbers, booleans and arrays to built-in types.
+
+    Date and time types are excluded, because they would become plain numbers.
+    """
     if hasattr(value, "dtype") and _classes(value, "numpy") & {"generic", "ndarray"} and value.dtype.kind in "biufUO":
         return (value.astype(float) if value.dtype.kind == "f" else value).tolist()  # tolist would keep a longdouble
     return value
@@ -729,7 +776,7 @@ _DATA_ERRORS = (ValueError, TypeError, LookupError, AttributeError, ArithmeticEr
 
 
 def _encode(value: Any) -> bytes | None:
-    """The result is a copy, so the stage may change its objects after it has passed them."""
+    """Serializes the value to a copy, so that the stage can safely modify its objects afterwards."""
     if value is None or type(value) is bytes:
         return value
     if isinstance(value, _BYTES):
@@ -742,12 +789,12 @@ def _encode(value: Any) -> bytes | None:
 
 
 def _with_decimals(value: Any) -> str:
-    """Python's encoder cannot write a Decimal as a number, or a number of numpy as a name."""
+    """Encodes JSON that the standard encoder cannot: Decimals as numbers, and NumPy numbers as object keys."""
     value = _without_numpy(value)
     if isinstance(value, Decimal):
         return str(value) if value.is_finite() else _refuse(str(value))
     if isinstance(value, dict):
-        # The encoder turns each name into text: {"name":0} without its brace and its value.
+        # Convert the key to a string by encoding {"name":0} and stripping the braces and the value.
         names = ("".join(_JSON({_without_numpy(name): 0}, 0))[1:-2] for name in value)
         return "{" + ",".join(name + _with_decimals(item) for name, item in zip(names, value.values())) + "}"
     if isinstance(value, (list, tuple)):
@@ -773,7 +820,7 @@ def _is_unchanged(record: Record) -> bool:
         return False
     try:
         return value is original or marshal.dumps(value, 2) == marshal.dumps(_decode(original), 2)
-    except ValueError:  # the stage has added an object of its own
+    except ValueError:  # the value now contains a custom object
         return False
 
 
@@ -796,7 +843,10 @@ def _bytes_of(data: TextOrBytes, what: str) -> bytes | None:
 
 
 def _inline(value: Any) -> bytes | None:
-    """An older worker sends JSON as part of the request, which loses its spaces."""
+    """Re-serializes JSON that older workers embed directly in the request.
+
+    The original whitespace is not preserved.
+    """
     return None if value is None else json.dumps(value, separators=(",", ":")).encode()
 
 
@@ -823,7 +873,7 @@ def _millis(given: int | datetime) -> int:
 
 @lru_cache(maxsize=64)
 def _duration(given: str | timedelta) -> tuple[str, int]:
-    """Returns a time to live as the worker reads it, and in milliseconds."""
+    """Returns the TTL both in the worker's duration syntax and in milliseconds."""
     parts = _DURATION.fullmatch(given) if isinstance(given, str) else None
     if parts:
         millis = sum(int(amount or 0) * unit for amount, unit in zip(parts.groups(), _UNITS))

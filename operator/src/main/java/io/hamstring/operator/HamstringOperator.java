@@ -187,7 +187,7 @@ public final class HamstringOperator implements AutoCloseable {
     LOG.atInfo()
         .addKeyValue("version", BuildInfo.CURRENT.version())
         .addKeyValue("commit", BuildInfo.CURRENT.commit())
-        .log("operator starts");
+        .log("starting the Hamstring operator");
     isLeader = !isElected();
     settings
         .policy()
@@ -292,7 +292,9 @@ public final class HamstringOperator implements AutoCloseable {
     } catch (KubernetesClientException unanswered) {
       LOG.atWarn()
           .setCause(unanswered)
-          .log("cannot release the leader lease; the next operator starts when it expires");
+          .log(
+              "cannot release the leader Lease; the next leader must wait for the Lease to"
+                  + " expire");
     }
   }
 }

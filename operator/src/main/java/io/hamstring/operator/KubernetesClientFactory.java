@@ -107,7 +107,9 @@ public final class KubernetesClientFactory {
       if (!response.isSuccessful()) {
         // The client logs the status, but not what it asked for.
         LOG.warn(
-            "the API server refused to watch {} with HTTP status {}; the operator tries again. If the status is 403, allow its service account to get, list and watch these objects",
+            "the API server rejected the watch request {} with status {}; retrying (on"
+                + " status 403, grant the operator's service account get, list and watch on the"
+                + " resource)",
             request.uri().getPath(),
             response.code());
       } else if (response.body() instanceof AsyncBody body) {

@@ -29,7 +29,9 @@ final class NoProxyList {
       return Optional.of(plain);
     }
     LOG.warn(
-        "the entry {} of NO_PROXY has no effect on calls of the API server; if it should, use a host name, a domain, an IP address or a CIDR range",
+        "ignoring the unsupported NO_PROXY entry {} for API server requests; if the entry"
+            + " is meant to cover the API server, use a host name, domain, IP address or CIDR"
+            + " range",
         entry);
     return Optional.empty();
   }

@@ -93,7 +93,9 @@ public final class ChangelogSettingsCheck {
       known.compute(topic.name(), (name, settings) -> settings.withRaisedTombstoneRetention());
       LOG.atInfo()
           .addKeyValue("topic", topic.name())
-          .log("raised {} to one day", ChangelogSettings.TOMBSTONE_RETENTION);
+          .log(
+              "increased {} of the changelog topic to 1 day",
+              ChangelogSettings.TOMBSTONE_RETENTION);
     }
     results.failed().forEach((topic, failure) -> refusals.put(topic.name(), explain(failure)));
   }

@@ -186,7 +186,7 @@ public record TopicProvisioner(Admin admin, Consumer<TopicWarning> warnings, Set
       LOG.atInfo()
           .addKeyValue("topic", topic)
           .log(
-              "cannot create the topic: {}; the operator tries again",
+              "cannot create the topic because of a transient error; retrying: {}",
               AdminErrorClassifier.messageOf(failure));
     }
   }

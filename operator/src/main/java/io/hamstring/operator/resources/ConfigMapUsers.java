@@ -59,7 +59,7 @@ record ConfigMapUsers(KubernetesClient client) {
       LOG.atWarn()
           .addKeyValue("namespace", namespace)
           .addKeyValue("because", ApiErrors.messageOf(failed))
-          .log("cannot list pods and ReplicaSets, so the operator keeps earlier configurations");
+          .log("cannot list pods or ReplicaSets; postponing the deletion of old worker ConfigMaps");
       return Optional.empty();
     }
     return Optional.of(namesIn(users));

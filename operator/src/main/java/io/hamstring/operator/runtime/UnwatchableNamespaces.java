@@ -119,7 +119,7 @@ public final class UnwatchableNamespaces implements AutoCloseable {
     }
     for (var namespace : before) {
       if (!unwatchable.contains(namespace)) {
-        LOG.info("The operator watches {} again.", named(namespace));
+        LOG.info("resumed watching {} after an earlier failure", named(namespace));
       }
     }
   }

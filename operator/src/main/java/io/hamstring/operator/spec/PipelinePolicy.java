@@ -123,7 +123,8 @@ public record PipelinePolicy(
         .filter(url -> url.startsWith("file:") && bindingsOf(url).isEmpty())
         .map(
             url ->
-                "any pipeline can have the operator send the token in "
+                "a token file is unrestricted, so any pipeline can make the operator send"
+                    + " the token in "
                     + url
                     + " to any address; bind it to namespaces and brokers with the chart value"
                     + " kafka.tokenFiles")

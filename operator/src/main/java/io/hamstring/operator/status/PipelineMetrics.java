@@ -127,14 +127,17 @@ public final class PipelineMetrics implements MultiCollector {
     var leading =
         gauge(
             "hamstring_operator_leading",
-            "1 if this operator leads and has listed pipelines, else 0");
+            "1 if this replica is the leader and has finished listing pipelines, otherwise 0");
     add(leading, Labels.EMPTY, known.isPresent() ? 1 : 0);
     var conditions =
         gauge("hamstring_pipeline_condition", "1 for the current status of a condition, else 0");
     var problems =
         gauge("hamstring_pipeline_problem", "1 for each active problem, with its stage and reason");
-    var workers = gauge("hamstring_stage_workers", "wanted and ready workers of a stage");
-    var lags = gauge("hamstring_stage_lag", "records that can be read and are not processed yet");
+    var workers = gauge("hamstring_stage_workers", "number of desired and ready workers per stage");
+    var lags =
+        gauge(
+            "hamstring_stage_lag",
+            "consumer lag, as the number of unprocessed records up to the last stable offset");
     var blockedOffsets =
         gauge(
             "hamstring_stage_blocked_offsets",
@@ -238,7 +241,7 @@ public final class PipelineMetrics implements MultiCollector {
         Labels.of("version", BuildInfo.CURRENT.version(), "commit", BuildInfo.CURRENT.commit());
     return InfoSnapshot.builder()
         .name("hamstring_operator_build")
-        .help("1, with the version and commit of Hamstring")
+        .help("always 1, with the Hamstring version and commit as labels")
         .dataPoint(new InfoSnapshot.InfoDataPointSnapshot(labels))
         .build();
   }

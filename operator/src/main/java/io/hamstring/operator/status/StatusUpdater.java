@@ -113,7 +113,7 @@ public final class StatusUpdater implements AutoCloseable {
           .addKeyValue("namespace", owner.key().namespace())
           .addKeyValue("pipeline", owner.key().name())
           .addKeyValue("because", String.valueOf(failed.getMessage()))
-          .log("cannot update the status of a pipeline; the operator tries again in seconds");
+          .log("cannot update the pipeline status; retrying shortly");
       queue.addAfter(owner, RETRY_DELAY);
     }
   }

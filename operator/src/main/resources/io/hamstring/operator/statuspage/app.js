@@ -81,15 +81,15 @@ function draw() {
       state.lostSince ? `No connection for ${duration(Date.now() - state.lostSince)}` : 'Live'),
   ].filter(Boolean));
   render(main, [state.lostSince && state.isLoaded && h('p', { class: 'notice' },
-    'The page shows an old state, because the operator does not answer. If you use ',
-    h('code', null, 'kubectl port-forward'), ', start it again.'), ...content(now)].filter(Boolean));
+    'This data is stale because the operator is not responding. If you are using ',
+    h('code', null, 'kubectl port-forward'), ', restart that command.'), ...content(now)].filter(Boolean));
   announce();
 }
 
 function content(now) {
-  if (!state.isLoaded) return [empty(state.lostSince ? 'The operator does not answer.' : 'Loading …')];
+  if (!state.isLoaded) return [empty(state.lostSince ? 'The operator is not responding.' : 'Loading …')];
   if (!state.isActive) {
-    return [empty('This replica of the operator waits for the leader lease. Connect to the pod that holds it.')];
+    return [empty('This operator replica is not the leader. Connect to the pod that holds the leader Lease.')];
   }
   const [namespace, name, stage] = state.route;
   if (!name) return listPage([...state.pipelines.values()], state.filter, now, setFilter);

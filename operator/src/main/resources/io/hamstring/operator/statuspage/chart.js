@@ -30,7 +30,7 @@ export function stageChart(stage, takeovers, history, now, width) {
   const stalled = stage.partitions.filter((one) => one.stalledSince && now - one.stalledSince > STALL_MILLIS);
   const recent = takeovers.filter((one) => one.at > begin);
   const summary = `Lag and partitions of ${stage.name} for ${duration(now - begin)}. Lag now: ${number(stage.lag)}. `
-    + (stalled.length ? `${stalled.length} partitions stand still.` : 'No partition stands still.');
+    + (stalled.length ? `Stalled partitions (no commit for over 20 seconds): ${stalled.length}.` : 'No partitions are stalled.');
   return h('svg', { class: 'chart', width, height: bottom + 22, role: 'img', 'aria-label': summary },
     STRIPES,
     ticks(begin, now, width - LEFT).map((at) => [

@@ -51,7 +51,7 @@ function topicNode({ topic, isDeadLetter }, stages) {
     stage.partitions.reduce((sum, one) => sum + (one.topic === topic && one.lag ? one.lag : 0), 0);
   const waiting = Math.max(0, ...readers.map(lagOf));
   const kind = isDeadLetter ? 'Dead-letter topic' : 'Topic';
-  const label = `${kind} ${topic}${isMissing ? ' is missing' : waiting > 0 ? `, ${number(waiting)} records wait` : ''}`;
+  const label = `${kind} ${topic}${isMissing ? ' is missing' : waiting > 0 ? `, unprocessed records: ${number(waiting)}` : ''}`;
   return h('div', { class: `topic ${isMissing ? 'bad' : ''}`, title: label, role: 'img', 'aria-label': label },
     h('span', { class: 'name' }, shortName(topic).split(/(?<=[_.-])/).map((part) => [part, h('wbr')])),
     h('i', null, isMissing ? '!' : '≡'),

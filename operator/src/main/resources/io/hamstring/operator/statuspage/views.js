@@ -24,7 +24,7 @@ export function listPage(pipelines, filter, now, onFilter) {
       })),
     shown.length
       ? h('table', { class: 'pipelines' },
-        tableHead('Pipeline', 'Health', 'What is wrong', 'Lag', 'Workers'),
+        tableHead('Pipeline', 'Health', 'Main problem', 'Lag', 'Workers'),
         h('tbody', null, shown.map((one) => listRow(one, now))))
       : empty(pipelines.length ? 'No pipeline matches the filter.' : 'There are no pipelines yet.'),
   ];
@@ -111,10 +111,10 @@ function events(stage, takeovers, history) {
       return [one.at, workerLetter(one.pod, history), ` died: ${one.cause}. `, successors.length
         ? [successors.map((pod, i) => [i > 0 && ' and ', workerLetter(pod, history)]),
           ` took over its ${count} after ${duration(takeoverMillis(one))}.`]
-        : `Nobody has taken over its ${count} yet.`];
+        : `Waiting for ${count} to be reassigned.`];
     }),
     ...stage.recoveries.map((one) => [one.at, workerLetter(one.pod, history), one.tookMillis == null
-      ? ` began to recover from “${words(one.cause)}”.`
+      ? ` is recovering from “${words(one.cause)}”.`
       : ` recovered from “${words(one.cause)}” in ${duration(one.tookMillis)}.`]),
   ].sort((a, b) => b[0] - a[0]).slice(0, 8);
   return entries.length > 0 && h('ol', { class: 'events' },
@@ -125,7 +125,7 @@ function partitionTable(stage, now) {
   return h('details', null,
     h('summary', null, stage.partitions.length === 1 ? 'The partition as a table' : `All ${stage.partitions.length} partitions as a table`),
     h('table', null,
-      tableHead('Partition', 'Lag', 'Worker', 'No commit for', 'Waits for'),
+      tableHead('Partition', 'Lag', 'Worker', 'No commit for', 'Blocked by'),
       h('tbody', null, stage.partitions.map((one) => h('tr', { key: `${one.topic}-${one.number}` },
         h('td', null, `${one.topic}-${one.number}`), h('td', null, number(one.lag)), h('td', null, one.owner ?? 'none'),
         h('td', null, one.stalledSince ? duration(now - one.stalledSince) : ''),

@@ -106,7 +106,11 @@ public final class ClickHouseSinkProcessor implements StageProcessor<Void> {
       throws ProcessorUnavailableException, InterruptedException {
     var version = query("SELECT version()");
     if (Version.parse(version).compareTo(WITH_TTL) < 0) {
-      LOG.warn("ClickHouse {} never deletes old rows of {}", version, table.tableName());
+      LOG.warn(
+          "ClickHouse {} does not support TTL, which requires version 19.6; rows in table"
+              + " {} will never expire",
+          version,
+          table.tableName());
       return "";
     }
     return " TTL written + toIntervalHour(" + table.retentionHours() + ")";

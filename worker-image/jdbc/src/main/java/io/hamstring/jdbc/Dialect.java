@@ -60,7 +60,10 @@ enum Dialect {
         if (!SqlFailures.isLockTimeout(failure)) {
           throw failure;
         }
-        LOG.warn("ending the database session of an earlier owner of {}", partition);
+        LOG.warn(
+            "the previous owner of {} still holds the lock; terminating that owner's"
+                + " database session",
+            partition);
         connection.rollback();
         endHolder(connection, key);
         return lock(connection, key, first);

@@ -6,24 +6,27 @@ import java.sql.Connection;
 import java.util.List;
 
 /**
- * Writes batches of records to a SQL database, in a transaction that {@link JdbcSink} begins and
- * commits. What it changes through the connection happens exactly once for each record. It may be
- * called again for the same records after a rollback, and on several threads for different
- * partitions.
+ * A callback that writes batches of records to a SQL database, in a transaction that {@link
+ * JdbcSink} begins and commits. Changes made through the given connection are applied exactly once
+ * per record.
+ *
+ * <p>The same records may be passed again after a rollback, and the writer may be called
+ * concurrently for different partitions.
  */
 @FunctionalInterface
 public interface JdbcBatchWriter extends AutoCloseable {
 
   /**
-   * Writes records of one partition, in their order. If it fails because of a record, the sink
-   * rolls back, and the worker passes smaller parts until it has found that record.
+   * Writes records from one partition, given in offset order. If a record causes a failure, the
+   * transaction is rolled back and the worker retries with smaller batches to isolate the record.
    *
-   * @param connection must not be committed or rolled back
+   * @param connection a connection owned by the caller; do not commit or roll back
    * @throws InvalidRecordException if a record can never be written
-   * @throws java.sql.SQLException a violated constraint or an invalid value rejects the record;
-   *     after any other, the partition waits and tries again
-   * @throws Exception any other failure: after some attempts, the record goes to the dead-letter
-   *     topic
+   * @throws java.sql.SQLException on a database error. A constraint violation or invalid value
+   *     rejects the record, although unique, foreign key and exclusion violations are retried
+   *     first. Other SQL errors block the partition and are retried.
+   * @throws Exception on any other failure. The record is retried. When it runs out of retries, it
+   *     blocks its partition by default, or is sent to the dead-letter topic if one is configured.
    */
   void writeBatch(List<? extends InputRecord> records, Connection connection) throws Exception;
 

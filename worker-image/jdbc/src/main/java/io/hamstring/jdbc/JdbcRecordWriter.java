@@ -5,8 +5,9 @@ import java.sql.Connection;
 import java.util.List;
 
 /**
- * Writes one record at a time to a SQL database. The records of a batch share a transaction, except
- * with {@link JdbcSink#withTransactionPerRecord}. The rules of {@link JdbcBatchWriter} apply.
+ * A callback that writes records to a SQL database one at a time. The records of a batch share a
+ * transaction unless {@link JdbcSink#withTransactionPerRecord} is used. The contract of {@link
+ * JdbcBatchWriter} applies.
  */
 @FunctionalInterface
 public interface JdbcRecordWriter extends JdbcBatchWriter {

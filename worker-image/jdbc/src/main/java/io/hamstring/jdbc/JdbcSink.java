@@ -33,9 +33,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies each record exactly once to a SQL database. Each transaction has the records of about a
- * second, or a single record. It also stores the partition's next offset, and leaves out the
- * records before that offset.
+ * A sink that writes records to a SQL database exactly once. Each transaction contains about one
+ * second's worth of records, or a single record with {@link #withTransactionPerRecord()}. The
+ * partition's next offset is stored in the same transaction, and records below the stored offset
+ * are skipped.
  *
  * <pre>{@code
  * ExactlyOnceProcessor.builder("localhost:9092", "balances")
@@ -83,18 +84,20 @@ public final class JdbcSink implements OffsetStoringProcessor {
   }
 
   /**
-   * A sink that passes each record to the writer.
+   * Creates a sink that invokes the writer once per record.
    *
-   * @param dataSource a pool with a connection for each thread and one more; it stays open
+   * @param dataSource a connection pool with at least one more connection than there are threads;
+   *     the sink never closes it
    */
   public static JdbcSink ofRecords(DataSource dataSource, JdbcRecordWriter writer) {
     return ofBatches(dataSource, new ObservedWriter(writer));
   }
 
   /**
-   * A sink that passes whole batches to the writer, which can then use JDBC batches.
+   * Creates a sink that invokes the writer once per batch, which allows JDBC batching.
    *
-   * @param dataSource a pool with a connection for each thread and one more; it stays open
+   * @param dataSource a connection pool with at least one more connection than there are threads;
+   *     the sink never closes it
    */
   public static JdbcSink ofBatches(DataSource dataSource, JdbcBatchWriter writer) {
     return new JdbcSink(
@@ -106,7 +109,10 @@ public final class JdbcSink implements OffsetStoringProcessor {
         Options.DEFAULT);
   }
 
-  /** A sink with at most this many records per transaction; 2,000 by default. */
+  /**
+   * Returns a copy of this sink with the given maximum number of records per transaction. The
+   * default is 2,000 and the minimum is 1.
+   */
   public JdbcSink withBatchSize(int records) {
     if (records < 1) {
       throw new IllegalArgumentException("withBatchSize(...) needs 1 or more, was " + records);
@@ -115,21 +121,23 @@ public final class JdbcSink implements OffsetStoringProcessor {
   }
 
   /**
-   * A sink that commits each record in a transaction of its own, as code that was written for a
-   * message listener expects. A bad record then rolls no other record back.
+   * Returns a copy of this sink that uses one transaction per record, as code written for a message
+   * listener expects. A failing record does not cause other records to be rolled back.
    */
   public JdbcSink withTransactionPerRecord() {
     return withTransactionPerRecord(options.observer());
   }
 
   /**
-   * Like {@link #withTransactionPerRecord()}, with an observer around each record's whole
-   * transaction, including JPA's flush and the listeners after the commit. Set a tenant or a user
-   * there.
+   * Like {@link #withTransactionPerRecord()}, but with an observer that wraps each record's entire
+   * transaction, including the JPA flush and after-commit listeners. Use the observer to set a
+   * tenant or user context.
    *
-   * <p>Its exception before the call counts as the writer's, and one after the commit is only
-   * logged. A failure of the call fails the record, even if the observer swallows or replaces it.
-   * After a crash, it can also see a record that the database already has.
+   * <p>An exception that the observer throws before invoking the call is treated as an exception
+   * from the writer. An exception thrown after the commit is only logged. If the call fails, the
+   * record fails, even if the observer catches or replaces the exception.
+   *
+   * <p>After a crash, the observer may be invoked for a record that has already been written.
    */
   public JdbcSink withTransactionPerRecord(RecordObserver observer) {
     Objects.requireNonNull(observer, "withTransactionPerRecord(...) needs an observer");
@@ -137,9 +145,11 @@ public final class JdbcSink implements OffsetStoringProcessor {
   }
 
   /**
-   * A sink whose transactions have this isolation, instead of that of the data source.
+   * Returns a copy of this sink with the given transaction isolation level, which overrides the
+   * data source's level.
    *
-   * @param level such as {@link Connection#TRANSACTION_REPEATABLE_READ}
+   * @param level {@link Connection#TRANSACTION_READ_COMMITTED}, {@link
+   *     Connection#TRANSACTION_REPEATABLE_READ} or {@link Connection#TRANSACTION_SERIALIZABLE}
    */
   public JdbcSink withIsolation(int level) {
     return switch (level) {
@@ -158,7 +168,10 @@ public final class JdbcSink implements OffsetStoringProcessor {
     return new JdbcSink(dataSource, writer, tables, batchSize, timeout, changed);
   }
 
-  /** A sink that waits this long for each answer of the database; 30 s by default. */
+  /**
+   * Returns a copy of this sink with the given timeout for each database response. The default is
+   * 30 seconds, and the valid range is 5 seconds to 1 hour.
+   */
   public JdbcSink withTimeout(Duration time) {
     if (time.compareTo(CHECK_TIMEOUT) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
       throw new IllegalArgumentException("withTimeout(...) needs 5 s to 1 h, was " + time);
@@ -167,9 +180,10 @@ public final class JdbcSink implements OffsetStoringProcessor {
   }
 
   /**
-   * A sink whose tables have another prefix than {@code hamstring_}.
+   * Returns a copy of this sink with the given name prefix for the sink's own tables. The default
+   * is {@code hamstring_}.
    *
-   * @param prefix may name a schema, as in {@code app.hamstring_}
+   * @param prefix the prefix, optionally qualified with a schema, as in {@code app.hamstring_}
    */
   public JdbcSink withTablePrefix(String prefix) {
     try {
@@ -207,8 +221,9 @@ public final class JdbcSink implements OffsetStoringProcessor {
   }
 
   /**
-   * Writes a batch without a worker, as in a test. It finds the records that a worker would reject,
-   * and applies the others. A worker calls {@link #processUntilStopped}, and decides itself.
+   * Processes a batch without a worker, for example in a test. Isolates the records that a worker
+   * would reject, and writes the rest. Workers call {@link #processUntilStopped} instead and handle
+   * failures themselves.
    */
   @Override
   public Result<Void> process(Batch batch, Void state) throws Exception {
@@ -258,7 +273,10 @@ public final class JdbcSink implements OffsetStoringProcessor {
     return write(batch, Grouping.WHOLE_BATCH, () -> false);
   }
 
-  /** It begins no further transaction after a second, so that Kafka's offsets keep up. */
+  /**
+   * Writes records to the database. No new transaction is started after one second, so that the
+   * committed Kafka offsets do not fall behind.
+   */
   @Override
   public PartialResult<Void> processUntilStopped(
       Batch batch, Void state, BooleanSupplier shouldStop) throws Exception {
@@ -290,7 +308,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
             .toList();
     if (!leftOut.isEmpty()) {
       LOG.warn(
-          "left out {} records of {} from offset {} on, because the database has passed them",
+          "skipping {} record(s) of {} starting at offset {}, because the offset stored in"
+              + " the database is already past them",
           leftOut.size(),
           batch.partition(),
           leftOut.get(0).record().offset());
@@ -310,7 +329,11 @@ public final class JdbcSink implements OffsetStoringProcessor {
                 snapshotWarning));
   }
 
-  /** It also lets the rows pass records that were given up after the last batch. */
+  /**
+   * Checks for records that are committed in Kafka but missing from the database. As a side effect,
+   * advances the rows of the offset table past any records that were dead-lettered or skipped since
+   * the last batch.
+   */
   @Override
   public Optional<String> findLostDeliveries(List<InputPosition> positions)
       throws ProcessorUnavailableException {
@@ -326,7 +349,11 @@ public final class JdbcSink implements OffsetStoringProcessor {
         .toList();
   }
 
-  /** It stores where such a log ends. New records then wait until a user resets the row. */
+  /**
+   * Checks for partitions whose log was truncated below the offset stored in the database. As a
+   * side effect, stores the end offset of each truncated log, which blocks new records until the
+   * user resets the partition's row in the offset table.
+   */
   @Override
   public Optional<String> findTruncatedLogs(
       List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)
@@ -372,7 +399,10 @@ public final class JdbcSink implements OffsetStoringProcessor {
     }
   }
 
-  /** False, because the row makes a repeated batch harmless. Batches may so share a transaction. */
+  /**
+   * Returns {@code false}, because the stored offset makes reprocessing idempotent. Several batches
+   * can therefore share one Kafka transaction.
+   */
   @Override
   public boolean writesOutsideKafka() {
     return false;

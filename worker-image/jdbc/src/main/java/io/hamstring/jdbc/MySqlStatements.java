@@ -53,7 +53,10 @@ final class MySqlStatements {
     if (number(connection, lock) == 1) {
       return;
     }
-    LOG.warn("ending the database session of an earlier owner of {}", partition);
+    LOG.warn(
+        "the previous owner of {} still holds the lock; terminating that owner's database"
+            + " session",
+        partition);
     endHolder(connection, name);
     if (number(connection, lock) != 1) {
       throw new SQLTransientException("another session still writes " + partition);
@@ -113,7 +116,8 @@ final class MySqlStatements {
       }
       if (storage.collation().endsWith("_ci")) {
         LOG.warn(
-            "the table {} ignores case, so groups whose names differ only in case would lose records. {}",
+            "table {} uses a case-insensitive collation, so consumer groups whose names"
+                + " differ only in case would collide and lose records. {}",
             table,
             remedy);
       }

@@ -20,7 +20,11 @@ final class SharedSnapshotWarning {
         && transaction.connection().getTransactionIsolation()
             == Connection.TRANSACTION_REPEATABLE_READ) {
       LOG.warn(
-          "under REPEATABLE READ, the records of a transaction share a snapshot, so a read can miss what others have committed, even after a lock; if the writer reads rows, add withTransactionPerRecord() to the sink, or withIsolation(Connection.TRANSACTION_READ_COMMITTED) unless binlog_format is STATEMENT");
+          "with REPEATABLE READ isolation, all records in a transaction share one snapshot,"
+              + " so reads can miss other transactions' commits even after acquiring a lock; if"
+              + " the writer reads rows, configure the sink with withTransactionPerRecord() or,"
+              + " unless binlog_format is STATEMENT,"
+              + " withIsolation(Connection.TRANSACTION_READ_COMMITTED)");
     }
   }
 }

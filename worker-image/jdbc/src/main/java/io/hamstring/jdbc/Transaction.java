@@ -153,7 +153,9 @@ final class Transaction {
       connection.rollback();
       return condition.run(this);
     } catch (SQLException failure) {
-      LOG.warn("cannot find out how the transaction has ended", failure);
+      LOG.warn(
+          "cannot determine whether the database transaction was committed or rolled back",
+          failure);
       return false;
     }
   }

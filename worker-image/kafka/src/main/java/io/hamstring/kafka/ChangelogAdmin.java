@@ -135,10 +135,14 @@ final class ChangelogAdmin {
     try {
       var options = new AlterConfigsOptions().timeoutMs(TIMEOUT_MILLIS);
       KafkaOffsetReader.await(admin.incrementalAlterConfigs(Map.of(topic, change), options).all());
-      LOG.info("raised {} of topic {} to one day", entry.name(), topic.name());
+      LOG.info("increased {} of changelog topic {} to 1 day", entry.name(), topic.name());
       return true;
     } catch (KafkaException refused) {
-      LOG.warn("cannot raise {} of topic {}: {}", entry.name(), topic.name(), refused.getMessage());
+      LOG.warn(
+          "cannot increase {} of changelog topic {}: {}",
+          entry.name(),
+          topic.name(),
+          refused.getMessage());
       return false;
     }
   }

@@ -51,9 +51,13 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
     try {
       var offsets = run(settings, sink, false);
       LOG.warn(
-          "the group {} continues from its database, {}; remove this setting, or each start does so unasked",
+          "consumer group {} resumed from the offsets stored in the database {}; remove"
+              + " continueFromDatabaseAtStart() or hamstring.continue-from-database now, or this"
+              + " is repeated on every startup without confirmation",
           settings.stage().group(),
-          offsets.isEmpty() ? "which lacks nothing" : "at " + offsets);
+          offsets.isEmpty()
+              ? "with no offset changes, because no records are missing from the database"
+              : "at " + offsets);
     } catch (ProcessorUnavailableException | IllegalStateException | KafkaException refused) {
       throw new KafkaCallException(
           FailureKind.PROCESSOR_UNAVAILABLE,

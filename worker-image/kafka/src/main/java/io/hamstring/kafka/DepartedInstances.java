@@ -69,7 +69,9 @@ final class DepartedInstances {
     } else if (now - wait.nextSearchAt >= 0) {
       if (!wait.isLogged) {
         LOG.info(
-            "{} cannot start while a transaction of the previous owner is open; it is aborted now if that instance has left the group, or else by Kafka after {} s",
+            "partitions {} are blocked by the previous owner's open transaction; the"
+                + " transaction is aborted immediately if that instance has left the group, and"
+                + " otherwise by Kafka at the transaction timeout of {} seconds",
             partitions,
             transactionTimeout.toSeconds());
       }

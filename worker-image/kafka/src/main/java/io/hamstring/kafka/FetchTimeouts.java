@@ -66,7 +66,8 @@ final class FetchTimeouts {
         "fetches from broker %s time out again and again after %s, although it accepts connections"
             .formatted(String.join(", ", failing), DurationFormat.format(requestTimeout));
     if (problem == null) {
-      LOG.warn("{}; check the broker, and whether the network loses large packets (MTU)", detail);
+      LOG.warn(
+          "{}; check the broker, and whether the network is dropping large packets (MTU)", detail);
     }
     var since = problem().map(WorkerProblem::since).orElseGet(Instant::now);
     problem = new WorkerProblem(WorkerProblem.Kind.FETCHES_TIME_OUT, detail, since);

@@ -416,7 +416,10 @@ public class KafkaClientFactory implements ClientFactory {
           null);
     }
     if (!missing.isEmpty()) {
-      LOG.warn("input topics that do not exist, or that the worker may not describe: {}", missing);
+      LOG.warn(
+          "cannot find input topics {}; check that the topics exist and that the worker is"
+              + " authorized to describe them",
+          missing);
     }
   }
 }

@@ -188,7 +188,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
             writeMarkers(requests, Set.of(), true, outcome == Outcome.COMMITTED);
           }
           LOG.info(
-              "repeated the {} marker of {} in {}{}, because it may have been missing",
+              "rewrote the possibly missing {} marker of transactional ID {} for partitions {}{}",
               outcome == Outcome.COMMITTED ? "commit" : "abort",
               transactionalId(),
               ofTopics,

@@ -272,7 +272,8 @@ final class KafkaTransactionalProducer implements ProducerClient {
       // Whatever its timeout is, the client waits until its thread has ended.
       if (!TimeLimit.run(closeLimit, () -> producer.close(Duration.ZERO))) {
         LOG.warn(
-            "the network thread of a closed producer has not ended within {}; the worker goes on without it",
+            "the network thread of the closed producer is still running after {};"
+                + " continuing without waiting for the thread",
             DurationFormat.format(closeLimit));
       }
     } catch (RuntimeException failure) {
@@ -290,7 +291,10 @@ final class KafkaTransactionalProducer implements ProducerClient {
           .partitionsFor(topic)
           .forEach(found -> writes.mayHaveWritten(new Partition(topic, found.partition())));
     } catch (RuntimeException unknown) {
-      LOG.warn("cannot check that the last transaction ends in {}: {}", topic, unknown.toString());
+      LOG.warn(
+          "cannot verify that the last transaction completed in topic {}: {}",
+          topic,
+          unknown.toString());
     }
   }
 

@@ -41,8 +41,9 @@ final class LoginSpeed {
       if (isSlow != wasSlow) {
         LOG.info(
             isSlow
-                ? "a broker is away or its login is slow, so connections get more time"
-                : "all brokers answer quickly again");
+                ? "a broker is unreachable or its TLS or SASL handshake is slow; using"
+                    + " longer connection timeouts"
+                : "all brokers are responding within the short connection timeouts again");
       }
     }
   }

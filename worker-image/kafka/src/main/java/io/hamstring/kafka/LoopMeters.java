@@ -36,10 +36,13 @@ public final class LoopMeters implements LoopObserver {
   public LoopMeters(MeterRegistry registry, WorkerReport report) {
     this.registry = registry;
     this.tags = tagsOf(report);
-    timer(Latency.BATCH, "batch.duration", "Duration of calls of the stage");
+    timer(Latency.BATCH, "batch.duration", "Time per invocation of the stage code");
     timer(Latency.COMMIT, "commit.duration", "Duration of committed transactions");
     timer(Latency.POLL_INTERVAL, "poll.gap", "Time between two polls");
-    timer(Latency.RECORD_AGE, "record.age", "Age of the first record of a batch at its commit");
+    timer(
+        Latency.RECORD_AGE,
+        "record.age",
+        "Time from the timestamp of a batch's first record to the commit of the batch");
     for (var reason : RebalanceReason.values()) {
       rebalances.put(
           reason,
@@ -82,7 +85,7 @@ public final class LoopMeters implements LoopObserver {
 
   private Counter counter(Pause pause) {
     return Counter.builder(PREFIX + "partition.paused.seconds")
-        .description("Time in which the partition was not fetched")
+        .description("Total time for which fetching from the partition was paused")
         .tags(tags)
         .tag("topic", pause.partition().topic())
         .tag("partition", String.valueOf(pause.partition().number()))

@@ -85,7 +85,10 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
             var options = new RemoveMembersFromConsumerGroupOptions(owners);
             options.reason("a new version needs a partition for its trial");
             await(admin.removeMembersFromConsumerGroup(group, options).all());
-            LOG.info("the worker takes {} from its owner, to try its new version", partition);
+            LOG.info(
+                "taking over {} from its current owner for the canary trial of the new"
+                    + " version",
+                partition);
           }
           return owners;
         });
@@ -97,7 +100,7 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
       admin = admins.get();
       return Optional.of(request.apply(admin));
     } catch (KafkaException | KafkaCallException failed) {
-      LOG.warn("cannot get a partition for the trial: {}", failed.toString());
+      LOG.warn("cannot acquire a partition for the canary trial: {}", failed.toString());
       return Optional.empty();
     } finally {
       if (admin != null) {

@@ -8,10 +8,13 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serde;
 
 /**
- * Reads and writes typed records with Kafka's own {@link Serde}, for example one for Avro or
- * Protobuf. The program configures and closes the serdes. With several threads, they must be
- * thread-safe. A record that a serde cannot read goes to the dead-letter topic at once, unless the
- * cause is an outage, for example of a schema registry.
+ * Provides typed keys and values using standard Kafka {@link Serde} implementations, such as those
+ * for Avro or Protobuf. The application is responsible for configuring and closing the serdes,
+ * which must be thread-safe if the processor uses multiple threads.
+ *
+ * <p>A record that cannot be deserialized is rejected without retries, and sent to the dead-letter
+ * topic if one is configured. This does not apply to failures caused by an outage, such as an
+ * unavailable schema registry.
  *
  * <pre>{@code
  * var orders = new RecordSerde<>(Serdes.String(), orderSerde);
@@ -21,12 +24,12 @@ import org.apache.kafka.common.serialization.Serde;
  */
 public record RecordSerde<K, V>(Serde<K> keySerde, Serde<V> valueSerde) {
 
-  /** The key of a record, or null if it has none. */
+  /** Returns the deserialized key, or {@code null} if the record has no key. */
   public K key(InputRecord record) {
     return read(keySerde, record, record.key());
   }
 
-  /** The value of a record, or null for a tombstone. */
+  /** Returns the deserialized value, or {@code null} for a tombstone. */
   public V value(InputRecord record) {
     return read(valueSerde, record, record.value());
   }

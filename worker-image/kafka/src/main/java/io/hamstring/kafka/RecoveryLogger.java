@@ -60,7 +60,9 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
       LOG.atLevel(Level.WARN)
           .addKeyValue("evictedKeys", incomplete.evictions())
           .addKeyValue("lateEvents", incomplete.lateEvents())
-          .log("results may be incomplete: the stage's state is full, or events came too late");
+          .log(
+              "results may be incomplete because keys were evicted from a full state store"
+                  + " or events arrived late");
     } else if (event instanceof WorkerEvent.RecordFailed failed) {
       LOG.atWarn()
           .setCause(failed.thrown())
@@ -75,8 +77,9 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
                   : " (" + failed.omitted() + " earlier failures were not logged)");
     } else if (event instanceof WorkerEvent.CallCancelled cancelled) {
       LOG.warn(
-          "a call with {} record(s) from offset {} of {} is cancelled after {}; check what the stage"
-              + " waits for, or raise timeouts.maxPollInterval (in the library, max.poll.interval.ms)",
+          "cancelled the stage call for {} record(s) starting at offset {} of {} because it"
+              + " exceeded the deadline of {}; find out what the stage code is blocked on, or"
+              + " increase timeouts.maxPollInterval (max.poll.interval.ms in the library)",
           cancelled.records(),
           cancelled.offset(),
           cancelled.partition(),

@@ -91,7 +91,7 @@ public final class ReportMeters {
   private void registerGauges() {
     gauge(
         "build.info",
-        "1, with the version and commit of Hamstring",
+        "Always 1, with the Hamstring version and commit as labels",
         r -> 1,
         "version",
         BuildInfo.CURRENT.version(),
@@ -101,25 +101,30 @@ public final class ReportMeters {
     gauge("live", "1 while the processing loop is running", r -> r.live() ? 1 : 0);
     gauge("ready", "1 while the worker is ready", r -> r.ready() ? 1 : 0);
     gauge(
-        "assignment.epoch", "Number of assignments since the start", WorkerReport::assignmentEpoch);
+        "assignment.epoch",
+        "Number of partition assignment changes since the worker started",
+        WorkerReport::assignmentEpoch);
     gauge("generation", "The group's generation or member epoch", WorkerReport::generation);
     gauge(
         "recovery.attempt",
-        "Attempts of the current recovery, 0 if there is none",
+        "Number of attempts in the current recovery, or 0 if the worker is not recovering",
         r -> r.recovery() == null ? 0 : r.recovery().attempt());
     gauge(
         "memory.used.bytes",
-        "Memory of records that are not committed, and of their results",
+        "Bytes held by uncommitted input records and their results",
         r -> r.memory().used());
     gauge(
         "memory.limit.bytes",
-        "Used memory at which the worker fetches no more records",
+        "Limit for hamstring_worker_memory_used_bytes, at which fetching is paused",
         r -> r.memory().limit());
     gauge(
         "last.commit.time.seconds",
         "Time of the last committed transaction",
         r -> epochSeconds(r.lastCommitAt()));
-    gauge("start.time.seconds", "Start time of this incarnation", r -> epochSeconds(r.startedAt()));
+    gauge(
+        "start.time.seconds",
+        "Start time of the worker's current run, in seconds since the Unix epoch",
+        r -> epochSeconds(r.startedAt()));
     durationGauge("poll.interval.max.seconds", r -> r.latencies().pollIntervalMax());
     durationGauge("commit.p50.seconds", r -> r.latencies().commitP50());
     durationGauge("commit.p99.seconds", r -> r.latencies().commitP99());
@@ -137,16 +142,22 @@ public final class ReportMeters {
   }
 
   private void registerStateMetrics() {
-    gauge("state.bytes", "Memory of the state stores", ofState(StateReport::bytes));
-    gauge("state.limit.bytes", "Memory that the state stores may use", ofState(StateReport::limit));
+    gauge(
+        "state.bytes",
+        "Bytes used by all of the worker's state stores",
+        ofState(StateReport::bytes));
+    gauge(
+        "state.limit.bytes",
+        "Memory limit for all of the worker's state stores",
+        ofState(StateReport::limit));
     gauge("state.entries", "Keys in the state stores", ofState(StateReport::entries));
     gauge(
         "state.restore.seconds",
-        "How long the latest assignment waited for its state stores",
+        "Time taken to restore state for the most recent partition assignment",
         ofState(state -> state.restoreTime().toNanos() / 1e9));
     counter(
         "state.evictions",
-        "Keys dropped to keep a state store below its size",
+        "Keys evicted because a state store reached its size limit",
         ofState(StateReport::evictions));
     counter(
         "state.late.events",
@@ -167,7 +178,7 @@ public final class ReportMeters {
     partitionGauge("paused", "1 while fetching is paused", each -> each.paused() ? 1 : 0);
     partitionGauge(
         "waiting",
-        "1 while the worker cannot continue in the partition; its report says why",
+        "1 while the partition is blocked; see the worker report for the reason",
         each -> each.waiting() == null ? 0 : 1);
     partitionGauge(
         "record.age.seconds",
@@ -226,7 +237,8 @@ public final class ReportMeters {
   private void durationGauge(String name, Function<WorkerReport, Duration> value) {
     gauge(
         name,
-        "Measured over the last few hundred observations",
+        "Computed from recent samples: up to the last 512 for commits and batches, and the"
+            + " last minute for the poll interval",
         r -> value.apply(r).toNanos() / 1e9);
   }
 

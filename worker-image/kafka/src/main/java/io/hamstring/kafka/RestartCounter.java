@@ -103,7 +103,8 @@ public final class RestartCounter {
     } catch (IOException failure) {
       // The next restart repeats the cleanup, which is harmless.
       LOG.warn(
-          "cannot write to {}: {}; this is harmless, the next restart only repeats a cleanup",
+          "cannot write the restart counter in {}; no action is required, and the only"
+              + " effect is that cleanup runs again at the next restart: {}",
           folder,
           failure.toString());
     }
@@ -124,7 +125,8 @@ public final class RestartCounter {
     }
     long current = now.getEpochSecond();
     LOG.warn(
-        "the restart counter {} was damaged and continues at {}; you need not do anything",
+        "the restart counter file {} is corrupt; the counter was reset to {} and no action"
+            + " is required",
         folder.resolve(FILE),
         current);
     return new RestartCounter(folder, current, current - 1);

@@ -74,7 +74,8 @@ final class RoutedTopics {
       return topic;
     }
     LOG.warn(
-        "Records for '{}' go to the existing topic of this name, not to the following stage; to reach the stage, send them to '{}'",
+        "destination '{}' matches both an existing topic and a downstream stage, and the"
+            + " topic takes precedence; to send to the stage, use its input topic '{}'",
         name,
         topic);
     return name;

@@ -69,7 +69,10 @@ final class KafkaConnection implements AutoCloseable {
     var own = clientProperties.getOrDefault(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     if (!own.equalsIgnoreCase(reset)) {
       LOG.warn(
-          "spring.kafka.consumer.auto-offset-reset={} applies only to listeners, and a processor without committed offsets uses '{}'; keep the listener's group, or set auto.offset.reset in spring.kafka.properties or clientProperties(...)",
+          "spring.kafka.consumer.auto-offset-reset={} applies only to Spring Kafka"
+              + " listeners, and a processor without committed offsets uses '{}'; reuse the"
+              + " listener's consumer group, or set auto.offset.reset in spring.kafka.properties"
+              + " or clientProperties(...)",
           reset,
           own);
     }

@@ -3,8 +3,9 @@ package io.hamstring.spring;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 
 /**
- * Gives builders that have the application's Kafka connection, meters and tracing. Their processors
- * start when the application is ready, appear in its health, and close before its other beans.
+ * A factory for processor builders that are preconfigured with the application's Kafka connection,
+ * metrics and tracing. The resulting processors are started when the application is ready, included
+ * in the health endpoint, and closed before other beans.
  *
  * <pre>{@code
  * @Bean
@@ -19,10 +20,11 @@ import io.hamstring.kafka.ExactlyOnceProcessor;
 public interface ProcessorBuilders {
 
   /**
-   * A new builder. Unless it gets another {@code onFailure} listener, a processor that ends with an
-   * error breaks the application's liveness.
+   * Creates a builder for a consumer group. By default, a fatal processor error fails the
+   * application's liveness probe. A custom {@code onFailure} listener replaces this behavior.
    *
-   * @param group consumer group; all instances of the application share its partitions
+   * @param group the consumer group ID; partitions are distributed across all instances of the
+   *     application
    */
   ExactlyOnceProcessor.Builder forGroup(String group);
 }

@@ -126,7 +126,10 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     for (var group : properties.continueFromDatabase()) {
       if (!groups.contains(group)) {
         LOG.warn(
-            "hamstring.continue-from-database names '{}', but the groups are {}", group, groups);
+            "hamstring.continue-from-database contains the unknown group '{}'; the"
+                + " application's processor groups are {}",
+            group,
+            groups);
       }
     }
   }
@@ -136,7 +139,7 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
       for (var processor = due.poll(); processor != null; processor = due.poll()) {
         processor.start();
         if (processor.isRunning()) {
-          LOG.info("started the processor of the group {}", groupOf(processor));
+          LOG.info("started the processor for consumer group {}", groupOf(processor));
         }
       }
     }
@@ -168,7 +171,7 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     try {
       processor.close(left);
     } catch (RuntimeException failure) {
-      LOG.warn("cannot close the processor of the group {}", groupOf(processor), failure);
+      LOG.warn("cannot close the processor for consumer group {}", groupOf(processor), failure);
     }
   }
 

@@ -85,12 +85,17 @@ final class SinkTransactions implements TransactionProvider.Source {
     }
     if (inner instanceof AbstractRoutingDataSource) {
       LOG.warn(
-          "the sink has the routing DataSource {}, which chooses its target before the writer sees a record, and the sink's offsets must stay in one target; use one group and one sink for each target",
+          "the sink uses the routing DataSource {}, which selects its target before the"
+              + " writer is called; all of the sink's offsets must be stored in one target, so"
+              + " use a separate consumer group and sink per target",
           inner.getClass().getName());
     }
     if (ApplicationDatabases.usesOnlyOthersThan(dataSource)) {
       LOG.warn(
-          "the sink's DataSource, a {}, is not the application's, so JdbcTemplate, repositories and @Transactional do not join its transaction, and their rows can be written twice; pass the application's DataSource, or write only through the writer's connection",
+          "the sink's DataSource ({}) is not the application's, so JdbcTemplate,"
+              + " repositories and @Transactional methods run outside the sink's transaction and"
+              + " can write duplicate rows; pass the application's DataSource to the sink, or"
+              + " write only through the connection that is passed to the writer",
           dataSource.getClass().getName());
     }
   }
@@ -101,14 +106,20 @@ final class SinkTransactions implements TransactionProvider.Source {
         && properties.isReadableProperty(TENANT_RESOLVER)
         && properties.getPropertyValue(TENANT_RESOLVER) != null) {
       LOG.warn(
-          "Hibernate has tenants, and chooses one before the writer sees a record, so rows go to the default tenant or to that of an earlier record; set the tenant in the observer of the sink's withTransactionPerRecord(observer)");
+          "Hibernate multi-tenancy resolves the tenant before the writer is called, so rows"
+              + " can be written to the default tenant or a previous record's tenant; set the"
+              + " tenant in an observer and pass it to the sink's"
+              + " withTransactionPerRecord(observer)");
     }
   }
 
   private void warnOfListeners() {
     if (!hasWarnedOfListeners.getAndSet(true)) {
       LOG.warn(
-          "transactional listeners follow a transaction of several records, so one bad record reports a rollback for good ones, JPA can read stale entities, and a crash loses the events of all; add withTransactionPerRecord() to the sink");
+          "transactional event listeners are used with multi-record transactions, so one"
+              + " bad record signals a rollback for valid records too, JPA entities can be stale,"
+              + " and a crash can lose the events of every record in the transaction; configure"
+              + " the sink with withTransactionPerRecord()");
     }
   }
 }

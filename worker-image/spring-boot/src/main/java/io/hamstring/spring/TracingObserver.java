@@ -49,7 +49,7 @@ record TracingObserver(
       var span = tracer.currentSpan();
       if (span != null && !(failure instanceof InterruptedException)) {
         LOG.warn(
-            "offset {} of {} has failed in the trace {}: {}",
+            "the record at offset {} of {} failed in trace {}: {}",
             record.offset(),
             record.partition(),
             span.context().traceId(),

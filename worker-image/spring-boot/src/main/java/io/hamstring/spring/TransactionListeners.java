@@ -113,7 +113,8 @@ final class TransactionListeners implements TransactionSynchronization {
         notifyOfCommit();
       } else if (!isRolledBack && hasUserListeners()) {
         LOG.warn(
-            "it is unknown whether a transaction has committed, so its listeners get neither AFTER_COMMIT nor AFTER_ROLLBACK");
+            "the outcome of the commit is unknown; the transaction's AFTER_COMMIT and"
+                + " AFTER_ROLLBACK listeners are not invoked");
       }
       TransactionSynchronizationUtils.invokeAfterCompletion(
           listeners, isRolledBack ? STATUS_ROLLED_BACK : outcome);

@@ -1,5 +1,5 @@
 /**
- * The library in a Spring Boot application. Inject {@link io.hamstring.spring.ProcessorBuilders};
- * the other classes are internal.
+ * Spring Boot integration for the Hamstring library. Inject {@link
+ * io.hamstring.spring.ProcessorBuilders} to create processors. All other types are internal.
  */
 package io.hamstring.spring;

@@ -270,11 +270,15 @@ class JpaSinkTest {
     withJpa(
         () -> {
           failureOf(sink.withTransactionPerRecord((record, call) -> call.run(List.of())));
-          assertThat(log).doesNotContain("Hibernate has tenants");
+          assertThat(log)
+              .doesNotContain(
+                  "Hibernate multi-tenancy resolves the tenant before the writer is called, so rows can be written to the default tenant or a previous record's tenant; set the tenant in an observer and pass it to the sink's withTransactionPerRecord(observer)");
           failureOf(sink.withTransactionPerRecord());
         });
 
-    assertThat(log).containsOnlyOnce("Hibernate has tenants");
+    assertThat(log)
+        .containsOnlyOnce(
+            "Hibernate multi-tenancy resolves the tenant before the writer is called, so rows can be written to the default tenant or a previous record's tenant; set the tenant in an observer and pass it to the sink's withTransactionPerRecord(observer)");
   }
 
   private void noteOutcome() {

@@ -88,7 +88,14 @@ class MySqlJpaSinkTest extends JpaSinkTest {
     for (var sink : List.of(shared.withTransactionPerRecord(), readCommitted, shared, shared)) {
       jdbc.execute("DELETE FROM hamstring_offsets");
       assertThat(failureOf(sink)).isNull();
-      warnings.add(log.getAll().lines().filter(line -> line.contains("share a snapshot")).count());
+      warnings.add(
+          log.getAll()
+              .lines()
+              .filter(
+                  line ->
+                      line.contains(
+                          "with REPEATABLE READ isolation, all records in a transaction share one snapshot, so reads can miss other transactions' commits even after acquiring a lock; if the writer reads rows, configure the sink with withTransactionPerRecord() or, unless binlog_format is STATEMENT, withIsolation(Connection.TRANSACTION_READ_COMMITTED)"))
+              .count());
     }
 
     assertThat(warnings).containsExactly(0L, 0L, 1L, 1L);

@@ -133,13 +133,15 @@ class ProcessorLifecycleTest {
     var latest = "--spring.kafka.consumer.auto-offset-reset=latest";
     run(getClass().getClassLoader(), latest, "--spring.kafka.properties.auto.offset.reset=latest")
         .close();
-    assertThat(log).doesNotContain("applies only to listeners");
+    assertThat(log)
+        .doesNotContain(
+            "'; reuse the listener's consumer group, or set auto.offset.reset in spring.kafka.properties or clientProperties(...)");
 
     run(getClass().getClassLoader(), latest, "--hamstring.continue-from-database=true").close();
     assertThat(log)
         .contains(
-            "auto-offset-reset=latest applies only to listeners",
-            "names 'true', but the groups are [orders]");
+            "spring.kafka.consumer.auto-offset-reset=latest applies only to Spring Kafka listeners, and a processor without committed offsets uses 'earliest'; reuse the listener's consumer group, or set auto.offset.reset in spring.kafka.properties or clientProperties(...)",
+            "hamstring.continue-from-database contains the unknown group 'true'; the application's processor groups are [orders]");
   }
 
   @Test

@@ -114,7 +114,9 @@ class SinkTransactionTest {
                 }));
 
     assertThat(committed).containsExactly("a true", "b true", "c true");
-    assertThat(log).containsOnlyOnce("add withTransactionPerRecord()");
+    assertThat(log)
+        .containsOnlyOnce(
+            "transactional event listeners are used with multi-record transactions, so one bad record signals a rollback for valid records too, JPA entities can be stale, and a crash can lose the events of every record in the transaction; configure the sink with withTransactionPerRecord()");
   }
 
   @Test
@@ -226,7 +228,9 @@ class SinkTransactionTest {
               assertThatThrownBy(() -> write(sink, "a"))
                   .isInstanceOf(ProcessorUnavailableException.class)
                   .hasMessageContaining("EntityManager");
-              assertThat(log).containsOnlyOnce("is not the application's");
+              assertThat(log)
+                  .containsOnlyOnce(
+                      ") is not the application's, so JdbcTemplate, repositories and @Transactional methods run outside the sink's transaction and can write duplicate rows; pass the application's DataSource to the sink, or write only through the connection that is passed to the writer");
             });
   }
 
@@ -251,7 +255,10 @@ class SinkTransactionTest {
               assertExact((record, connection) -> insertInTransaction(record.text()));
             });
 
-    assertThat(log).doesNotContain("is not the application's", "withTransactionPerRecord()");
+    assertThat(log)
+        .doesNotContain(
+            ") is not the application's, so JdbcTemplate, repositories and @Transactional methods run outside the sink's transaction and can write duplicate rows; pass the application's DataSource to the sink, or write only through the connection that is passed to the writer",
+            "withTransactionPerRecord()");
   }
 
   @Test

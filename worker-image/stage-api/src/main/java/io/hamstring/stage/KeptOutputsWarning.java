@@ -16,8 +16,8 @@ final class KeptOutputsWarning {
                   + record.offset()
                   + " of "
                   + record.partition()
-                  + ": the outputs are written, but changes of the state are undone; throw a"
-                  + " RecordRejectedException to discard both");
+                  + ": the outputs are still written, but the state updates are rolled"
+                  + " back; to discard the outputs as well, throw RecordRejectedException");
     }
   }
 }

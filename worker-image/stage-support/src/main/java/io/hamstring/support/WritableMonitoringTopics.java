@@ -83,6 +83,7 @@ public final class WritableMonitoringTopics {
   }
 
   private static void warn(String topic, String failure) {
-    LOG.warn("monitoring topic {} gets no more rows until the worker restarts: {}", topic, failure);
+    LOG.warn(
+        "disabled writes to monitoring topic {} until the worker restarts: {}", topic, failure);
   }
 }

@@ -319,7 +319,9 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
       LOG.atWarn()
           .addKeyValue("pod", suspect.pod())
           .addKeyValue("because", noAnswer.getMessage())
-          .log("cannot find out whether a pod is deleted; the operator asks again");
+          .log(
+              "cannot determine whether the pod was deleted because the API lookup failed;"
+                  + " retrying at the next poll");
     }
   }
 

@@ -333,7 +333,7 @@ public final class DrainPlanner {
           .addKeyValue("namespace", key.namespace())
           .addKeyValue("pipeline", key.name())
           .addKeyValue("topics", drain.topics().stream().map(FormerTopic::topic).sorted().toList())
-          .log("all records of former topics are processed");
+          .log("finished draining the topics that were removed from the pipeline spec");
     }
     return isDone;
   }

@@ -248,7 +248,7 @@ class StatusPageTest {
   @Test
   void branchesDoNotCrossAndEachTopicHasItsName() throws Exception {
     pipelines.payments("payments");
-    open("security/payments/ledger", "began to recover from “Membership lost”.");
+    open("security/payments/ledger", "is recovering from “Membership lost”.");
     takeScreenshots("payments");
 
     var names =

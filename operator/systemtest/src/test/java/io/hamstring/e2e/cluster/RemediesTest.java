@@ -89,7 +89,11 @@ class RemediesTest {
         () ->
             assertThat(pipeline.pods())
                 .filteredOn(pod -> pod.name().startsWith(replicaSet))
-                .anyMatch(pod -> pod.log("worker", false).contains("leaves its partitions")));
+                .anyMatch(
+                    pod ->
+                        pod.log("worker", false)
+                            .contains(
+                                "releasing its partitions to the previous version's workers and retrying the trial in")));
 
     setSecret("rejected", "no-record");
     pipeline.traffic().assertCatchesUp();

@@ -32,9 +32,9 @@ final class MissingResponsesWarning {
       log.accept(
           "none of the first "
               + QUERIES
-              + " log lines has a known response code, so generated domain names cannot be found;"
-              + " log the responses too, in BIND with 'responselog yes;' and in dnsmasq with"
-              + " log-queries=extra");
+              + " log lines contains a recognized DNS response code, so generated domains"
+              + " (DGA) cannot be detected; enable response logging with 'responselog"
+              + " yes;' in BIND or log-queries=extra in dnsmasq");
     }
   }
 }

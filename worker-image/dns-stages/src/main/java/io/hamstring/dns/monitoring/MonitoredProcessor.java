@@ -41,7 +41,9 @@ public record MonitoredProcessor<S>(
     }
     if (rows.droppedRows() > 0) {
       monitoringTopics.warnOnce(
-          rows.droppedRows() + " monitoring rows of a batch were dropped, because it has too many");
+          rows.droppedRows()
+              + " monitoring rows were dropped because the per-batch limit on row count or"
+              + " size was exceeded");
     }
     return new Result<>(
         outputs, result.recordsWithoutOutput(), result.rejectedRecords(), result.state());

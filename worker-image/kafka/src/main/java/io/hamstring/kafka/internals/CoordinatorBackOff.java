@@ -46,8 +46,9 @@ public final class CoordinatorBackOff {
     } catch (ReflectiveOperationException | RuntimeException unsupported) {
       if (HAS_WARNED.compareAndSet(false, true)) {
         LOG.warn(
-            "this Kafka client repeats requests to a busy coordinator without a growing pause;"
-                + " raise the producer's retry.backoff.ms if the brokers get too many: {}",
+            "with this kafka-clients version, retries to a busy coordinator use a constant"
+                + " instead of an increasing backoff; if the retries overload the brokers,"
+                + " increase the producer's retry.backoff.ms: {}",
             unsupported.toString());
       }
     }

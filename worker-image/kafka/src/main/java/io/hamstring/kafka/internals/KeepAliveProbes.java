@@ -74,8 +74,9 @@ public final class KeepAliveProbes implements MetricsReporter {
   private static void warnOnce(Throwable cause) {
     if (HAS_WARNED.compareAndSet(false, true)) {
       LOG.warn(
-          "cannot set TCP keep-alive times, so the loss of a broker's node causes a longer pause;"
-              + " they need kafka-clients 4.1 to 4.4 and the Java module jdk.net: {}",
+          "cannot configure TCP keep-alive timing, which requires kafka-clients 4.1 to 4.4"
+              + " and the jdk.net module; processing will stall for longer after a broker node"
+              + " failure: {}",
           cause.toString());
     }
   }

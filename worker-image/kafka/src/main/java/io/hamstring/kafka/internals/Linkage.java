@@ -32,6 +32,9 @@ public final class Linkage {
     problem =
         "this version of kafka-clients cannot write missing transaction markers (%s); use kafka-clients 4.1 to 4.4"
             .formatted(cause);
-    LOG.warn("{}. Until then, the processor waits if Kafka leaves a transaction open", problem);
+    LOG.warn(
+        "{}; until you upgrade, a hanging transaction that Kafka leaves open blocks the"
+            + " processor",
+        problem);
   }
 }

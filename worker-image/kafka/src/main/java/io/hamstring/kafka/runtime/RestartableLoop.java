@@ -152,7 +152,8 @@ public final class RestartableLoop {
     }
     if (releasing.isAlive()) {
       LOG.warn(
-          "the failed processor has not closed within {}, so its state folder stays locked; it is in {}",
+          "the processor failed and close() is still running after {}; the state directory"
+              + " remains locked; stack trace of the closing thread: {}",
           DurationFormat.format(releaseLimit),
           List.of(releasing.getStackTrace()));
     }

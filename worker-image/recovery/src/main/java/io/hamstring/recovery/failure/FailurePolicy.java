@@ -179,7 +179,7 @@ public final class FailurePolicy {
           cause == FailureCause.TIMEOUT && !tolerance.isZero()
               ? " for " + DurationFormat.format(tolerance) + FailureReport.whyPatient(thrown)
               : "";
-      log.log(failureOf(record, thrown, 1), "is tried again" + patience);
+      log.log(failureOf(record, thrown, 1), "will be retried" + patience);
     }
     return isSettled;
   }
@@ -279,7 +279,7 @@ public final class FailurePolicy {
     partition.block(
         PartitionWait.of(cause, failure.record().offset(), failure.reason(), context.now()),
         context.nanos());
-    log.log(failure, "waits");
+    log.log(failure, "is held, with its partition paused, until the cause is fixed");
   }
 
   private long delayAfter(int failures) {

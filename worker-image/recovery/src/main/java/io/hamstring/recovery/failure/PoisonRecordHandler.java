@@ -129,7 +129,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   public void giveUp(PartitionState partitionState, InFlightBatch batch, RecordFailure failure) {
     var nothing = new Result.Builder().build(partitionState.checkpoint.latestState());
     if (batch.isReplay()) {
-      log.log(failure, "is left out of the look-back");
+      log.log(failure, "is omitted from the look-back that rebuilds the state");
       transactions.add(partitionState, new ProcessedBatch(batch, nothing, List.of(), List.of()));
     } else {
       giveUp(partitionState, batch, nothing, List.of(failure), false);
@@ -232,7 +232,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
     var additionalRecords = new ArrayList<OutputRecord>();
 
     for (var failure : failures) {
-      log.log(failure, hasDeadLetterTopic ? "goes to the dead-letter topic" : "is skipped");
+      log.log(failure, hasDeadLetterTopic ? "is sent to the dead-letter topic" : "is skipped");
       metrics.recordPoisonRecord(new RejectedRecord(failure.record(), failure.reason()));
       if (hasDeadLetterTopic) {
         additionalRecords.add(deadLetters.of(failure));
@@ -273,7 +273,9 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   }
 
   private void logWait(RecordFailure failure) {
-    log.log(new RecordFailure(failure.record(), topicAdvice(), null, failure.attempts()), "waits");
+    log.log(
+        new RecordFailure(failure.record(), topicAdvice(), null, failure.attempts()),
+        "is held, with its partition paused, until the cause is fixed");
   }
 
   private void topicChecked(boolean exists) {

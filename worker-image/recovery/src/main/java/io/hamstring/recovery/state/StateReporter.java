@@ -116,7 +116,8 @@ final class StateReporter {
   void kept(Partition partition, StateMismatch mismatch) {
     events.accept(
         new WorkerEvent.StateWarning(
-            "%s continues at offset %d with the %d keys of its changelog, as decided: %s"
+            ("%s resumes at offset %d with %d key(s) from the changelog, because"
+                    + " keepState was requested despite a mismatch between state and offset: %s")
                 .formatted(
                     partition,
                     mismatch.offset(),
@@ -127,7 +128,9 @@ final class StateReporter {
   void truncated(Partition partition, String changelog) {
     events.accept(
         new WorkerEvent.StateWarning(
-            "the changelog %s has lost records of the state of %s, so the worker writes its store there again; check whether the topic was deleted, restored or had an unclean leader election"
+            ("changelog topic %s has lost some state records of %s; rewriting the"
+                    + " in-memory store to the changelog; check for a topic deletion, a restore"
+                    + " or an unclean leader election")
                 .formatted(changelog, partition)));
   }
 

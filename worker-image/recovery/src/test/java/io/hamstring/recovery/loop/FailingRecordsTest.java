@@ -197,7 +197,12 @@ class FailingRecordsTest {
     assertThat(logged.get(10))
         .isEqualTo(
             new WorkerEvent.RecordFailed(
-                Scenario.partition(1), 30, "goes to the dead-letter topic", "invalid", null, 50));
+                Scenario.partition(1),
+                30,
+                "is sent to the dead-letter topic",
+                "invalid",
+                null,
+                50));
   }
 
   @Test

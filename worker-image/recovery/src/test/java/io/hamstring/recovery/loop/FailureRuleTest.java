@@ -194,7 +194,12 @@ class FailureRuleTest {
     scenario.runUntilNoLag();
 
     assertThat(othersRunning).containsExactly(0, 0);
-    assertThat(worker.loggedFailures).noneMatch(failure -> failure.reaction().contains("waits"));
+    assertThat(worker.loggedFailures)
+        .noneMatch(
+            failure ->
+                failure
+                    .reaction()
+                    .contains("is held, with its partition paused, until the cause is fixed"));
   }
 
   @ParameterizedTest

@@ -121,7 +121,9 @@ public final class DeadLetterReplay {
       } else {
         var position = record.partition() + "@" + record.offset();
         LOG.warn(
-            "the dead letter {} has no body; its headers name the record in the input", position);
+            "cannot replay the dead letter at {} because it does not contain the original"
+                + " record's content; the dead letter's headers identify the input record",
+            position);
         if (withoutBody.size() < MAX_LISTED) {
           withoutBody.add(position);
         }

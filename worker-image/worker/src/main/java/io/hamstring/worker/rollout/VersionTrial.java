@@ -200,7 +200,7 @@ public final class VersionTrial {
   }
 
   private void pass() {
-    LOG.info("the worker's version is proven");
+    LOG.info("this version passed its canary trial and is now Proven");
     if (!acceptsRoles()) {
       worker.assignRole(WorkerRole.ACTIVE);
     }
@@ -210,7 +210,8 @@ public final class VersionTrial {
   private void withdraw(String reason, Duration now) {
     var pause = FIRST_PAUSE.multipliedBy(1L << Math.min(withdrawals++, MAX_DOUBLINGS));
     LOG.warn(
-        "the worker {}; it leaves its partitions to the old version and tries again in {}",
+        "the canary trial failed because this worker {}; releasing its partitions to the"
+            + " previous version's workers and retrying the trial in {}",
         reason,
         DurationFormat.format(pause));
     pausedUntil = now.plus(pause);

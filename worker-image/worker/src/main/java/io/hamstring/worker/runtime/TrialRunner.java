@@ -63,7 +63,9 @@ final class TrialRunner implements AutoCloseable {
       thread = null;
       return;
     }
-    LOG.info("the worker's version is on trial until it has shown that it works");
+    LOG.info(
+        "starting the canary trial, which lasts until this version has processed records"
+            + " successfully");
     threads.setWorkerVersion(new WorkerVersion(pod.template(), atStart.proven()));
     loop.assignRole(WorkerRole.ACTIVE);
     trial =

@@ -124,7 +124,7 @@ public record WorkerProcess(
               .addKeyValue("address", http.address())
               .addKeyValue("version", BuildInfo.CURRENT.version())
               .addKeyValue("commit", BuildInfo.CURRENT.commit())
-              .log("worker starts");
+              .log("starting the Hamstring worker");
           return runWorker(processingLoop);
         }
       }
@@ -154,7 +154,7 @@ public record WorkerProcess(
     try {
       processingLoop.run();
       code = processingLoop.hasAbandonedBatch() ? ExitCode.STUCK_BATCH : ExitCode.STOPPED;
-      LOG.info("the worker has left its group and ends with exit code {} ({})", code.code(), code);
+      LOG.info("left the consumer group; exiting with code {} ({})", code.code(), code);
     } finally {
       end.complete(code);
     }

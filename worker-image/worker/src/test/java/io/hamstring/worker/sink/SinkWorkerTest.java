@@ -233,7 +233,8 @@ class SinkWorkerTest {
       assertThat(kafka.records(SinkTestEnvironment.DEAD_LETTERS)).isEmpty();
       assertThat(kafka.records(SinkTestEnvironment.LOGS)).hasSize(1);
       assertThat(worker.output())
-          .contains("monitoring topic clickhouse_server_logs gets no more rows");
+          .contains(
+              "disabled writes to monitoring topic clickhouse_server_logs until the worker restarts");
     }
   }
 

@@ -9,8 +9,8 @@ import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulRecordProcessor;
 
 /**
- * Writes a customer's totals after each order. A crash neither resets nor doubles them. A stage
- * that needs no store implements {@link io.hamstring.stage.RecordProcessor} instead.
+ * Emits the customer's running totals for each order. No order is lost or counted twice after a
+ * crash. For a stateless stage, implement {@link io.hamstring.stage.RecordProcessor} instead.
  */
 public final class OrderTotals implements StatefulRecordProcessor {
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class OrderTotalsTest {
 
-  // The name, the destinations and the config of the stage, as in pipeline.yaml.
+  // The stage name, output topics and config, as in pipeline.yaml.
   private static final StageContext CONTEXT =
       new StageContext("totals", List.of("customer-totals"), Map.of());
 
