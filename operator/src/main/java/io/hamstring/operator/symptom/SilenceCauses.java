@@ -261,7 +261,9 @@ final class SilenceCauses {
       return "A transaction blocks %s; see the BlockedByTransaction condition".formatted(partition);
     }
     if (WaitKind.of(wait) == WaitKind.LEADER) {
-      return "The leader of " + partition + " is not responding; check the brokers";
+      return wait.detail() == null
+          ? "The leader of " + partition + " is not responding; check the brokers"
+          : partition + " is blocked: " + wait.detail();
     }
     return "A worker is blocked at offset %s of %s%s; see the %s condition"
         .formatted(

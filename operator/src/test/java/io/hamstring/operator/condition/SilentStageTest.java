@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +64,14 @@ class SilentStageTest {
     stage.run(60);
 
     assertThat(stage.condition("InputWithoutOutput")).contains("w-1", DETAIL);
+  }
+
+  @Test
+  void unconfirmedOffsetIsNotBlamedOnTheLeader() {
+    worker.report().waiting(0, WaitReason.LEADER, -1, "it may come from a former coordinator");
+    stage.run(60);
+
+    assertThat(stage.condition("InputWithoutOutput")).contains("former coordinator");
   }
 
   @Test

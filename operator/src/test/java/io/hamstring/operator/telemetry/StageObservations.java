@@ -286,7 +286,7 @@ public final class StageObservations {
       return waiting(partition, reason, offset, "IllegalArgumentException: bad");
     }
 
-    private Report waiting(int partition, WaitReason reason, long offset, String detail) {
+    public Report waiting(int partition, WaitReason reason, long offset, String detail) {
       partitions.add(
           new WorkerReport.PartitionReport(
               "in",
