@@ -878,7 +878,7 @@ spec:
                         minimum: 1
                         type: integer
                       prefix:
-                        description: "Prefix for generated topic names: the topics between stages, hamstring_alerts and the monitoring topics. Use different prefixes to run several copies of a pipeline on one Kafka cluster. Changing the prefix of a running pipeline creates new topics, and records left in the old topics are not processed."
+                        description: "Prefix for generated topic names: the topics between stages, hamstring_alerts and the monitoring topics. Give each pipeline on a Kafka cluster its own prefix, because otherwise the topics between stages can collide, even for unrelated pipelines. Changing the prefix of a running pipeline creates new topics, and records left in the old topics are not processed."
                         maxLength: 100
                         minLength: 1
                         pattern: "^[A-Za-z0-9._-]+$"

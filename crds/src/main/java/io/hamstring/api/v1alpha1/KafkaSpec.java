@@ -127,8 +127,9 @@ public class KafkaSpec extends ApiObject {
 
     @JsonPropertyDescription(
         "Prefix for generated topic names: the topics between stages, hamstring_alerts and the"
-            + " monitoring topics. Use different prefixes to run several copies of a pipeline on"
-            + " one Kafka cluster. Changing the prefix of a running pipeline creates new topics,"
+            + " monitoring topics. Give each pipeline on a Kafka cluster its own prefix, because"
+            + " otherwise the topics between stages can collide, even for unrelated pipelines."
+            + " Changing the prefix of a running pipeline creates new topics,"
             + " and records left in the old topics are not processed.")
     @Pattern(FieldFormats.TOPIC)
     @Size(min = 1, max = 100)
