@@ -12,8 +12,8 @@ info:
     must depend only on the request.
 
 
-    A request contains up to 50 records. During a backlog, this limit grows to as many as 2,000 while responses are
-    fast, unless the pipeline sets a batch size.
+    By default, a request contains up to 50 records. During a backlog, this limit grows to as many as 2,000 while
+    responses are fast. If the pipeline sets a batch size, that size is the limit.
 servers:
   - url: http://127.0.0.1:8090
 paths:

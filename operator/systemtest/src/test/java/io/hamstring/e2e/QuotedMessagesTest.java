@@ -51,7 +51,7 @@ class QuotedMessagesTest {
           "partitions assigned", "partitions {}: ",
           "partitions lost", "partitions {}: ",
           "partitions revoked", "partitions {}: ",
-          "repeated the abort marker", "repeated the {} marker");
+          "rewrote the possibly missing abort marker", "rewrote the possibly missing {} marker");
 
   @Test
   void messagesThatTheManualQuotesExist() throws IOException {
