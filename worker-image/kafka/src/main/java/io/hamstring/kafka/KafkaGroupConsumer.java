@@ -53,9 +53,6 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private static final Duration WARM_UP_POLL_TIMEOUT = Duration.ofMillis(50);
   private static final Duration COORDINATOR_TIMEOUT = Duration.ofMillis(500);
 
-  /** As long as a poll of a busy worker. */
-  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMillis(10);
-
   private final Consumer<byte[], byte[]> consumer;
   private final MemberOffsetReader memberOffsets;
   private final KafkaOffsetReader offsetReader;
@@ -354,8 +351,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   @Override
   public Optional<Map<Partition, CommittedOffset>> committedOffsets(Set<Partition> requested) {
-    return callKafka(
-        KafkaOperation.READ_OFFSETS, () -> memberOffsets.read(requested, CONFIRMATION_TIMEOUT));
+    return callKafka(KafkaOperation.READ_OFFSETS, () -> memberOffsets.poll(requested));
   }
 
   @Override
@@ -434,6 +430,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   }
 
   private void forget(Collection<TopicPartition> reassigned) {
+    memberOffsets.endTurn();
     pausedPartitions.forget(reassigned);
     corruptBatches.forget(reassigned);
     failedFetches.forget(reassigned);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 
@@ -19,11 +20,53 @@ import org.apache.kafka.clients.consumer.Consumer;
  */
 final class MemberOffsetReader {
 
+  /** As long as a poll of a busy worker. */
+  private static final Duration FIRST_WAIT = Duration.ofMillis(10);
+
+  private static final Duration MAX_WAIT = Duration.ofMillis(50);
+
+  /** How long the calls for one set of partitions keep other sets from displacing their request. */
+  private static final Duration MAX_TURN = Duration.ofSeconds(1);
+
+  private static final long WAKEUP_DELAY_MILLIS = 5;
+
   private final Consumer<byte[], byte[]> consumer;
   private final Map<Partition, Integer> highestEpochs = new ConcurrentHashMap<>();
 
+  /** The partitions that await a response, or none. A classic consumer keeps only one request. */
+  private Set<Partition> pending = Set.of();
+
+  private long pendingSince;
+
   MemberOffsetReader(Consumer<byte[], byte[]> consumer) {
     this.consumer = consumer;
+  }
+
+  /**
+   * Waits briefly, and is repeated until there is a response. With the protocol {@code consumer}, a
+   * response between two calls is lost. The later waits vary, so that this cannot happen each time.
+   */
+  Optional<Map<Partition, CommittedOffset>> poll(Set<Partition> partitions) {
+    long now = System.nanoTime();
+    var wait = FIRST_WAIT;
+    if (partitions.equals(pending)) {
+      wait =
+          Duration.ofMillis(
+              ThreadLocalRandom.current().nextLong(FIRST_WAIT.toMillis(), MAX_WAIT.toMillis()));
+    } else if (!pending.isEmpty() && now - pendingSince < MAX_TURN.toNanos()) {
+      return Optional.empty();
+    } else {
+      pending = Set.copyOf(partitions);
+      pendingSince = now;
+    }
+    var response = read(partitions, wait);
+    response.ifPresent(offsets -> endTurn());
+    return response;
+  }
+
+  /** Lets the next call ask about any partitions. */
+  void endTurn() {
+    pending = Set.of();
   }
 
   /**
@@ -35,7 +78,7 @@ final class MemberOffsetReader {
     // With the protocol consumer, the client checks the timeout only after its next network event.
     var returned = new CompletableFuture<Void>();
     returned
-        .orTimeout(2 * timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(timeout.toMillis() + WAKEUP_DELAY_MILLIS, TimeUnit.MILLISECONDS)
         .exceptionally(
             overdue -> {
               consumer.wakeup();

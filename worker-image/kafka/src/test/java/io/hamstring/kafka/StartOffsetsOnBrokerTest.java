@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Workers start from offsets that another client has committed, with Kafka's real consumer. */
@@ -96,10 +97,11 @@ class StartOffsetsOnBrokerTest {
 
   /** A confirmation takes several calls, and one partition has no offset to confirm. */
   @ParameterizedTest
-  @MethodSource("io.hamstring.kafka.TestKafka#protocols")
-  void distantCoordinatorOnlyDelaysTheStart(GroupProtocol protocol) throws IOException {
+  @CsvSource({"CONSUMER, 24", "CONSUMER, 80", "CLASSIC, 80"})
+  void distantCoordinatorOnlyDelaysTheStart(GroupProtocol protocol, int roundTrip)
+      throws IOException {
     var threads = Executors.newCachedThreadPool();
-    var network = BrokerRelay.slowNetwork(Duration.ofMillis(80));
+    var network = BrokerRelay.slowNetwork(Duration.ofMillis(roundTrip));
     var settings = settings(protocol);
     commit(settings, 0, 0);
     write("a");

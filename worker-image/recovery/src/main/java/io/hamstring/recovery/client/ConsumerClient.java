@@ -89,8 +89,8 @@ public interface ConsumerClient {
   OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout);
 
   /**
-   * Asks the coordinator that admitted this member for committed offsets. It waits no longer than a
-   * short poll, so repeat the call with the same partitions until there is a response.
+   * Asks the coordinator that admitted this member for committed offsets. It waits for less than 60
+   * ms, so repeat the call with the same partitions until there is a response.
    *
    * @return empty while there is no response or one of the offsets is unstable; otherwise a map
    *     without the partitions that have no offset

@@ -203,8 +203,8 @@ final class PartitionSeeker {
     state.checkpoint.found(committed, snapshot);
     if (!state.isNew()) {
       suspectEnds.remove(state);
-      checkEpoch(state, seenEpoch, verified.get());
     }
+    checkEpoch(state, seenEpoch, verified.get());
     return decision instanceof Reset reset ? Optional.of(reset.change()) : Optional.empty();
   }
 

@@ -103,7 +103,7 @@ public final class PositionCommits {
   }
 
   void requestRefresh() {
-    refreshDue = mayCommitAgain();
+    refreshDue |= mayCommitAgain();
   }
 
   /**

@@ -58,6 +58,23 @@ class ForeignEpochTest extends StateScenario {
     assertThat(worker.endedRecoveries).isEmpty();
   }
 
+  /** A look-back waits for the consumer's validation, which needs the leader. */
+  @Test
+  void epochFromAnEarlierAssignmentCostsOneConsumer() {
+    start(5);
+    process("a");
+    stop();
+    scenario.kafka.electLeader(FIRST);
+    scenario.write(0, "a");
+    restart();
+    worker.client.epochsOfNextConsumer.put(FIRST, 57);
+
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).containsExactly("a=1", "a=2");
+    assertThat(worker.replacedConsumers).isOne();
+  }
+
   @Test
   void consumerIsKeptUntilTheEpochIsRemovedFromTheOffset() {
     takeOver(3, "");

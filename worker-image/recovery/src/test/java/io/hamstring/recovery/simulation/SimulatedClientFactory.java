@@ -64,6 +64,9 @@ public final class SimulatedClientFactory implements ClientFactory {
   /** Divergent offsets that the consumer found before a seek, and that its next poll reports. */
   public final Map<Partition, Long> lateTruncations = new HashMap<>();
 
+  /** Leader epochs that the next consumer has seen, as if in an earlier assignment. */
+  public final Map<Partition, Integer> epochsOfNextConsumer = new HashMap<>();
+
   /** How many sends have not returned. */
   public int stalledSends;
 

@@ -45,6 +45,8 @@ final class SimulatedConsumer implements ConsumerClient {
   SimulatedConsumer(SimulatedClientFactory client) {
     this.client = client;
     this.kafka = client.kafka;
+    highestEpochs.putAll(client.epochsOfNextConsumer);
+    client.epochsOfNextConsumer.clear();
   }
 
   @Override
