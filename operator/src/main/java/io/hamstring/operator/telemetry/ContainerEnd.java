@@ -47,7 +47,9 @@ public record ContainerEnd(
     if (earlier.count == 0 || Objects.equals(sidecar, earlier.sidecar)) {
       return Math.max(0, count - earlier.count);
     }
-    return areOneCrash(at, earlier.at) ? 0 : 1;
+    // The kubelet can drop a container's last state, which uncovers an older end or none.
+    boolean isNew = at != null && (earlier.at == null || at.isAfter(earlier.at.plus(SAME_CRASH)));
+    return isNew ? 1 : 0;
   }
 
   /** The field of a stage with the memory limit of its sidecar or its worker. */

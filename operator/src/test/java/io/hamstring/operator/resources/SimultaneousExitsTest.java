@@ -113,6 +113,29 @@ class SimultaneousExitsTest {
     assertThat(end.isOutOfMemory()).isTrue();
   }
 
+  /** The kubelet sometimes restarts a container and leaves its {@code lastState} empty. */
+  @Test
+  void sidecarWhoseExitDisappearsFromTheStatusHasCrashedOnce() {
+    sidecar.exit("Error");
+    pollAfter(5);
+    sidecar.lastState = "";
+    pollAfter(5);
+
+    assertThat(window.deathsSinceCommit("w-0")).isEqualTo(1);
+  }
+
+  @Test
+  void earlierExitOfTheOtherContainerDoesNotCountAgain() {
+    sidecar.exit("Error");
+    pollAfter(15);
+    worker.exit("Error");
+    pollAfter(5);
+    worker.lastState = "";
+    pollAfter(5);
+
+    assertCrashes(2);
+  }
+
   private void assertCrashes(int expected) {
     assertThat(window.deathsInARow("w-0")).isEqualTo(expected);
     assertThat(window.deathsSinceCommit("w-0")).isEqualTo(expected);
