@@ -170,7 +170,6 @@ final class CustomSchema {
     errors.add(new FieldError(path, kind, "Invalid value: " + detail));
   }
 
-  /** Evaluates a CEL rule. */
   /** Like the API server, it falls back to the fixed message if the expression fails. */
   private static String messageOf(JsonNode rule, JsonNode value) {
     return Optional.ofNullable(rule.get("messageExpression"))
@@ -179,6 +178,7 @@ final class CustomSchema {
         .orElse(rule.path("message").asText());
   }
 
+  /** Evaluates a CEL rule. */
   private static boolean holds(String rule, JsonNode value) {
     return evaluate(rule, value).filter(Boolean.TRUE::equals).isPresent();
   }
