@@ -133,6 +133,19 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The rollout simulation runs the worker's canary trial, which needs none of its libraries. -->
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-worker</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-test-fixtures</artifactId>

@@ -9,4 +9,6 @@
   </root>
   <!-- Outages are part of the tests. -->
   <logger name="org.apache.kafka" level="ERROR" />
+  <!-- The simulations fail thousands of trials. -->
+  <logger name="io.hamstring.worker.rollout" level="ERROR" />
 </configuration>

@@ -43,6 +43,7 @@ final class HistoryUpdate {
 
   static PlanningContext apply(PlanningContext before) {
     var context = before.with(withUsualWork(withProof(before), before.live()));
+    context = context.with(context.history().withFailedSpec(FailedSpec.update(context)));
     var trial = context.history().trial();
     var isTried = trial != null && trial.version().equals(context.wanted());
     if (isTried) {
@@ -85,7 +86,7 @@ final class HistoryUpdate {
   private static RolloutHistory withUsualWork(RolloutHistory history, LiveStage live) {
     var proven = new WorkerEvidence(live, history.proven());
     return history
-        .withRecordsPerFailure(proven.failureRateAfter(history.recordsPerFailure()))
+        .withTolerance(proven.failureRateAfter(history.tolerance()))
         .withOutputs(proven.outputsAfter(history.outputs()));
   }
 

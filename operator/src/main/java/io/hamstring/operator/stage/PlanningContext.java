@@ -29,10 +29,14 @@ record PlanningContext(
     return new PlanningContext(request, live, other, replicas, hasTurn, limits, now);
   }
 
-  /** The version of the spec. If that cannot be built, it is the one that was applied last. */
+  /**
+   * The version of the spec, or the {@linkplain FailedSpec renewal} that precedes it. If the spec
+   * cannot be built, it is the version that was applied last.
+   */
   String wanted() {
     if (request.source().hasTemplate()) {
-      return request.version();
+      var failed = history.failedSpec();
+      return failed != null && failed.isRenewing() ? failed.renewal() : request.version();
     }
     return history.trial() == null ? history.proven() : history.trial().version();
   }
@@ -62,17 +66,40 @@ record PlanningContext(
     if (live.version().equals(wanted())) {
       return true;
     }
+    if (awaitsRenewedWorkers()) {
+      return false;
+    }
     var mayBeFailing =
         !live.version().equals(history.proven())
             && (live.readyPodsOf(live.version()) == 0
                 || new WorkerEvidence(live, live.version()).failure().isPresent());
     return request.source().hasTemplate()
         && (hasTurn
+            || isRenewing()
             || request.source() == StageRequest.Source.EDIT
             || replicas == 0
             || live.pods().isEmpty()
             || !keepsWiring()
             || mayBeFailing);
+  }
+
+  /** Whether the proven pod template is on trial with new Secret values. */
+  boolean isRenewing() {
+    return history.failedSpec() != null
+        && wanted().equals(history.failedSpec().renewal())
+        && !isWantedProven();
+  }
+
+  /** Whether the retry of a failed spec would leave workers with the old Secret values. */
+  boolean awaitsRenewedWorkers() {
+    return hasSpecFailed()
+        && live.version().equals(history.proven())
+        && live.podsOf(history.previous()).findAny().isPresent();
+  }
+
+  /** Whether the wanted version, or an earlier one of its spec, has failed on valid records. */
+  boolean hasSpecFailed() {
+    return history.isOfFailedSpec(wanted());
   }
 
   /** Whether the Deployment is known to have the Kafka, group and topics of the spec. */

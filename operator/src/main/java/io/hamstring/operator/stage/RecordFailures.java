@@ -1,25 +1,29 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.FailedRecord;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Tracks the records on which a version failed its canary trial, and decides when the failure is
- * final.
- *
- * <p>A failure is confirmed when a proven worker commits past the record and no proven worker has
- * discarded anything since before the failure. Failures that overlap count once, because one fault
- * in a dependency can cause all of them.
+ * Tracks the records on which a version failed its canary trial, judges each failure by what the
+ * proven workers do next, and decides when the failure is final. Failures that overlap count once,
+ * because one fault in a dependency can cause all of them.
  *
  * @param offsets the highest failed offset per partition; workers keep reporting their last failure
- * @param pending the records of the failure that is not confirmed yet
- * @param discards the dead-lettered and skipped records per process of the proven version, as last
- *     observed. Storing them preserves the evidence across operator restarts.
+ * @param pending the records of the failure that has no verdict yet
+ * @param discards the dead-lettered and skipped records per process of the proven version before
+ *     that failure; null until they are observed. Storing them preserves the evidence across
+ *     operator restarts.
+ * @param provenFailingSince null unless a proven worker is failing, or was seen failing during the
+ *     pending failure
+ * @param verdict on the latest failure
  * @param isFinal whether the operator has stopped retrying the version
  * @param isInherited whether the same spec failed in an earlier rollout
  */
@@ -27,25 +31,46 @@ public record RecordFailures(
     SortedMap<String, Long> offsets,
     List<FailedRecord> pending,
     SortedMap<String, Long> discards,
+    Instant provenFailingSince,
+    Verdict verdict,
     int confirmed,
     boolean isFinal,
     boolean isInherited) {
 
-  static final RecordFailures NONE = new RecordFailures(null, null, null, 0, false, false);
+  /** What the proven workers have shown about a failure. */
+  public enum Verdict {
+    /** Nothing yet, or they failed too, or one exited and may have discarded the record. */
+    OPEN,
+    /** They committed past the record, and none discarded, failed or exited meanwhile. */
+    CONFIRMED,
+    /** They discarded records too, so the record may be bad. */
+    EXCUSED
+  }
 
-  static final RecordFailures INHERITED = new RecordFailures(null, null, null, 0, false, true);
+  static final RecordFailures NONE = fresh(false);
+
+  static final RecordFailures INHERITED = fresh(true);
 
   private static final int MAX_CONFIRMED = 2;
 
-  /** Replaces missing collections with empty ones. */
+  /** Replaces missing values, such as the verdict that 0.5.0 does not store. */
   public RecordFailures {
-    offsets = copyOf(offsets);
+    offsets = copyOf(offsets == null ? Map.of() : offsets);
     pending = pending == null ? List.of() : List.copyOf(pending);
-    discards = copyOf(discards);
+    discards = discards == null ? null : copyOf(discards);
+    if (verdict == null && (offsets.isEmpty() || !pending.isEmpty())) {
+      verdict = Verdict.OPEN;
+    } else if (verdict == null) {
+      verdict = confirmed > 0 ? Verdict.CONFIRMED : Verdict.EXCUSED;
+    }
+  }
+
+  private static RecordFailures fresh(boolean isInherited) {
+    return new RecordFailures(null, null, null, null, Verdict.OPEN, 0, false, isInherited);
   }
 
   private static SortedMap<String, Long> copyOf(Map<String, Long> values) {
-    return Collections.unmodifiableSortedMap(new TreeMap<>(values == null ? Map.of() : values));
+    return Collections.unmodifiableSortedMap(new TreeMap<>(values));
   }
 
   boolean requiresRetrial() {
@@ -57,14 +82,20 @@ public record RecordFailures(
     if (isFinal || context.history().state() == VersionState.QUEUED) {
       return this;
     }
-    var reported = with(new WorkerEvidence(context.live(), context.wanted()).failedRecords());
-    if (context.history().usualRecordsPerFailure() > 0) {
-      return new RecordFailures(reported.offsets, null, null, confirmed, false, isInherited);
-    }
+    var canary = new WorkerEvidence(context.live(), context.wanted());
     var proven = new WorkerEvidence(context.live(), context.history().proven());
-    return proven.haveAllReported()
-        ? reported.confirmWith(proven, context.obstacle().isEmpty())
-        : reported;
+    var reported = with(canary.failedRecords()).withStateOf(proven, context.now());
+    if (!proven.haveAllReported()) {
+      return reported;
+    }
+    // A canary that has not answered may have failed already, so later discards must stay visible.
+    var keepsDiscards = discards != null && reported.pending.isEmpty() && !canary.isFullyObserved();
+    return reported
+        .judgeBy(
+            proven,
+            keepsDiscards ? discards : proven.discardsByProcess(),
+            context.obstacle().isEmpty())
+        .withStateOf(proven, context.now());
   }
 
   private RecordFailures with(List<FailedRecord> reported) {
@@ -78,25 +109,45 @@ public record RecordFailures(
         Stream.concat(pending.stream(), added.stream())
             .filter(one -> highest.getOrDefault(one.partition(), -1L) == one.offset())
             .toList();
-    return new RecordFailures(highest, open, discards, confirmed, false, isInherited);
+    var latest = added.isEmpty() ? verdict : Verdict.OPEN;
+    return new RecordFailures(
+        highest, open, discards, provenFailingSince, latest, confirmed, false, isInherited);
   }
 
-  private RecordFailures confirmWith(WorkerEvidence proven, boolean canRollBack) {
-    var current = proven.discardsByProcess();
-    // A process that has exited may have discarded the record after its last report.
-    var hasDiscardedNothing =
-        current.keySet().containsAll(discards.keySet())
-            && current.entrySet().stream()
-                .allMatch(one -> one.getValue().equals(discards.getOrDefault(one.getKey(), 0L)));
-    var open = hasDiscardedNothing ? pending : List.<FailedRecord>of();
-    var isConfirmed = !open.isEmpty() && open.stream().allMatch(proven::hasCommitted);
-    int count = isConfirmed ? confirmed + 1 : confirmed;
+  private RecordFailures withStateOf(WorkerEvidence proven, Instant now) {
+    var kept = pending.isEmpty() ? null : provenFailingSince;
+    var since = proven.isFailing() ? Objects.requireNonNullElse(provenFailingSince, now) : kept;
+    return new RecordFailures(
+        offsets, pending, discards, since, verdict, confirmed, isFinal, isInherited);
+  }
+
+  private RecordFailures judgeBy(
+      WorkerEvidence proven, SortedMap<String, Long> current, boolean canRollBack) {
+    var outcome = pending.isEmpty() ? Optional.<Verdict>empty() : outcome(proven, current);
+    int count = outcome.equals(Optional.of(Verdict.CONFIRMED)) ? confirmed + 1 : confirmed;
     return new RecordFailures(
         offsets,
-        isConfirmed ? null : open,
+        outcome.isPresent() ? null : pending,
         current,
+        provenFailingSince,
+        outcome.orElse(verdict),
         count,
         count >= MAX_CONFIRMED && canRollBack,
         isInherited);
+  }
+
+  /** How the pending failure ends; empty while the proven workers can still show that. */
+  private Optional<Verdict> outcome(WorkerEvidence proven, SortedMap<String, Long> current) {
+    Map<String, Long> before = discards == null ? Map.of() : discards;
+    if (current.entrySet().stream()
+        .anyMatch(one -> one.getValue() > before.getOrDefault(one.getKey(), 0L))) {
+      // Without an earlier observation, the discards may be months old.
+      return Optional.of(discards == null ? Verdict.OPEN : Verdict.EXCUSED);
+    }
+    if (!current.keySet().containsAll(before.keySet())) {
+      return Optional.of(Verdict.OPEN);
+    }
+    return Optional.of(provenFailingSince == null ? Verdict.CONFIRMED : Verdict.OPEN)
+        .filter(any -> pending.stream().allMatch(proven::hasCommitted));
   }
 }

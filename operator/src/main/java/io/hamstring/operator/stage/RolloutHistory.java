@@ -1,6 +1,7 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.operator.telemetry.LiveStage;
 import java.time.Instant;
 import java.util.List;
@@ -16,10 +17,11 @@ import java.util.stream.Stream;
  * @param failures the latest versions that have failed and done no real work since
  * @param room null unless this rollout stops an old worker first
  * @param predecessor name of the stage that has the proven version; null if it is this one
- * @param recordsPerFailure proven versions give up one of so many records; 0 if they give up none,
- *     and null if that is unknown
+ * @param tolerance what the {@link FailureRate} of the proven versions allows an ordinary trial
  * @param outputs null if nothing is known about them
  * @param previous the version that was proven before the current one, or null
+ * @param failedSpec the latest spec that has failed on valid records next to this proven version,
+ *     or null
  */
 public record RolloutHistory(
     VersionState state,
@@ -28,9 +30,10 @@ public record RolloutHistory(
     List<Failure> failures,
     Room room,
     String predecessor,
-    Long recordsPerFailure,
+    Tolerance tolerance,
     OutputHistory outputs,
-    String previous) {
+    String previous,
+    FailedSpec failedSpec) {
 
   private static final int MAX_FAILURES = 3;
 
@@ -41,6 +44,7 @@ public record RolloutHistory(
       throw new IllegalArgumentException("the trial does not fit the state " + state);
     }
     failures = failures == null ? List.of() : List.copyOf(failures);
+    tolerance = Objects.requireNonNullElse(tolerance, new Tolerance.Unknown());
   }
 
   /**
@@ -154,7 +158,7 @@ public record RolloutHistory(
   /** The history of a stage whose version needs no further proof. */
   public static RolloutHistory proven(String version) {
     return new RolloutHistory(
-        VersionState.PROVEN, version, null, List.of(), null, null, null, null, null);
+        VersionState.PROVEN, version, null, List.of(), null, null, null, null, null, null);
   }
 
   /** The history of a stage that has never had a ready worker. */
@@ -171,8 +175,9 @@ public record RolloutHistory(
         null,
         null,
         other.name(),
-        other.recordsPerFailure(),
+        other.tolerance(),
         other.hasUsualOutputs() ? OutputHistory.USUAL : null,
+        null,
         null);
   }
 
@@ -186,10 +191,19 @@ public record RolloutHistory(
     return trial != null && trial.version().equals(version) && trial.recordFailures().isFinal();
   }
 
-  /** The proven version's recent or remembered {@link FailureRate} during a trial; 0 if unknown. */
-  long usualRecordsPerFailure() {
-    long recent = trial.baseline().recordsPerFailure();
-    return recent > 0 ? recent : Objects.requireNonNullElse(recordsPerFailure, 0L);
+  /** Whether this is the version of a spec that has failed on valid records. */
+  boolean isOfFailedSpec(String version) {
+    return failedSpec != null && failedSpec.version().equals(version);
+  }
+
+  /**
+   * The proven version's recent or remembered {@link FailureRate} during a trial, if it has one.
+   */
+  Optional<Tolerance.Measured> measuredFailureRate() {
+    return Stream.of(trial.baseline().tolerance(), tolerance)
+        .filter(Tolerance.Measured.class::isInstance)
+        .map(Tolerance.Measured.class::cast)
+        .findFirst();
   }
 
   Optional<Failure> failureOf(String version) {
@@ -199,13 +213,31 @@ public record RolloutHistory(
   /** The same in another state; {@code nextTrial} may be null. */
   public RolloutHistory in(VersionState next, Trial nextTrial) {
     return new RolloutHistory(
-        next, proven, nextTrial, failures, room, predecessor, recordsPerFailure, outputs, previous);
+        next,
+        proven,
+        nextTrial,
+        failures,
+        room,
+        predecessor,
+        tolerance,
+        outputs,
+        previous,
+        failedSpec);
   }
 
   /** The same with another rollout that stops an old worker first, or with none. */
   public RolloutHistory with(Room other) {
     return new RolloutHistory(
-        state, proven, trial, failures, other, predecessor, recordsPerFailure, outputs, previous);
+        state,
+        proven,
+        trial,
+        failures,
+        other,
+        predecessor,
+        tolerance,
+        outputs,
+        previous,
+        failedSpec);
   }
 
   RolloutHistory with(Failure failure) {
@@ -218,25 +250,31 @@ public record RolloutHistory(
         all.limit(MAX_FAILURES).toList(),
         room,
         predecessor,
-        recordsPerFailure,
+        tolerance,
         outputs,
-        previous);
+        previous,
+        failedSpec);
   }
 
   RolloutHistory withoutFailureOf(String version) {
     var others = failures.stream().filter(one -> !one.version().equals(version)).toList();
     return new RolloutHistory(
-        state, proven, trial, others, room, predecessor, recordsPerFailure, outputs, previous);
+        state, proven, trial, others, room, predecessor, tolerance, outputs, previous, failedSpec);
   }
 
-  RolloutHistory withRecordsPerFailure(Long other) {
+  RolloutHistory withTolerance(Tolerance other) {
     return new RolloutHistory(
-        state, proven, trial, failures, room, predecessor, other, outputs, previous);
+        state, proven, trial, failures, room, predecessor, other, outputs, previous, failedSpec);
+  }
+
+  RolloutHistory withFailedSpec(FailedSpec other) {
+    return new RolloutHistory(
+        state, proven, trial, failures, room, predecessor, tolerance, outputs, previous, other);
   }
 
   RolloutHistory withOutputs(OutputHistory other) {
     return new RolloutHistory(
-        state, proven, trial, failures, room, predecessor, recordsPerFailure, other, previous);
+        state, proven, trial, failures, room, predecessor, tolerance, other, previous, failedSpec);
   }
 
   /**
@@ -253,8 +291,9 @@ public record RolloutHistory(
         others,
         room,
         null,
-        recordsPerFailure,
+        tolerance,
         OutputHistory.ofNextVersion(outputs),
-        state == VersionState.FIRST ? null : proven);
+        state == VersionState.FIRST ? null : proven,
+        failedSpec != null && version.equals(failedSpec.renewal()) ? failedSpec : null);
   }
 }

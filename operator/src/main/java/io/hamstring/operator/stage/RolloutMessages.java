@@ -11,9 +11,30 @@ import java.util.Optional;
  */
 final class RolloutMessages {
 
-  static final String QUEUED = "its rollout starts when the rollouts of other stages have finished";
+  static final String RETRYING =
+      "this spec has failed on valid records, so it must pass a five-minute trial, which requires input records";
+
+  private static final String FIX_EDIT = "revert or fix the change";
+
+  private static final String FIX_UPGRADE =
+      "fix the cause, or run helm rollback if an operator upgrade started this rollout";
 
   private RolloutMessages() {}
+
+  static String queued(PlanningContext context) {
+    return context.awaitsRenewedWorkers()
+        ? "its rollout starts when all workers run the last proven version"
+        : "its rollout starts when the rollouts of other stages have finished";
+  }
+
+  static String renewing(FailedSpec spec) {
+    return ("%s. The rollout changed %s. For now, the last proven version is rolled out with the new"
+            + " Secret values, and the change is retried once that trial has passed; %s")
+        .formatted(
+            spec.failure().reason(),
+            spec.failure().change(),
+            spec.isSpecUnchanged() ? FIX_UPGRADE : FIX_EDIT);
+  }
 
   static String failed(PlanningContext context, Failure failure) {
     var needsRoom = failure.kind() == Failure.Kind.NO_ROOM && !context.stopsFirst();
@@ -28,6 +49,10 @@ final class RolloutMessages {
 
   /** The rest of the message, with the action after its semicolon. */
   private static String wayOut(PlanningContext context, Failure failure) {
+    if (context.isRenewing()) {
+      return "; fix the Secret. The last proven version has failed with its new values. If only the latest spec can use them, annotate the pipeline with %s=%s@%s"
+          .formatted(PipelineAnnotations.RESTART, context.request().name(), failure.version());
+    }
     if (failure.kind() != Failure.Kind.RECORDS) {
       return "; " + fix(context) + retry(context, failure);
     }
@@ -67,9 +92,9 @@ final class RolloutMessages {
       return "fix the change, but do not revert it: the old version may misread the new state, and its failing records wait with UnprovenState";
     }
     if (trial.isSpecUnchanged()) {
-      return "fix the cause, or run helm rollback if an operator upgrade started this rollout";
+      return FIX_UPGRADE;
     }
-    return context.isFailedRevert() ? "deploy a fixed version" : "revert or fix the change";
+    return context.isFailedRevert() ? "deploy a fixed version" : FIX_EDIT;
   }
 
   /**
@@ -78,17 +103,18 @@ final class RolloutMessages {
    */
   private static Optional<String> comparison(PlanningContext context, Failure failure) {
     var live = context.live();
-    long usual = context.history().usualRecordsPerFailure();
+    var usual = context.history().measuredFailureRate();
     var evidence = new WorkerEvidence(live, failure.version());
     long blocked = evidence.blockedRecords();
-    if (usual == 0
+    if (usual.isEmpty()
         || blocked == 0
         || live.podsOtherThan(failure.version()).anyMatch(StagePod::isReady)) {
       return Optional.empty();
     }
     return Optional.of(
         "It has failed on %d of %d records, and the previous version on roughly 1 of %d"
-            .formatted(blocked, blocked + evidence.committedRecords(), usual));
+            .formatted(
+                blocked, blocked + evidence.committedRecords(), usual.get().recordsPerFailure()));
   }
 
   private static String trustCommand(PlanningContext context, Failure failure) {

@@ -28,7 +28,10 @@ public record StagePlan(
     RolloutHistory history,
     RolloutState forWorkers) {
 
-  /** The version of the spec. While it is queued or rolled back, the Deployment has another one. */
+  /**
+   * The version of the spec, or the {@linkplain FailedSpec renewal} that precedes it. While it is
+   * queued or rolled back, the Deployment has another one.
+   */
   public String wantedVersion() {
     return history.trial() == null ? version : history.trial().version();
   }

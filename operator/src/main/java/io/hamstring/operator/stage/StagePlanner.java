@@ -1,14 +1,10 @@
 package io.hamstring.operator.stage;
 
-import io.hamstring.contract.report.RolloutState;
-import io.hamstring.contract.report.RolloutState.Baseline;
-import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePhase;
-import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
 import java.time.Instant;
 import java.util.Optional;
@@ -80,7 +76,7 @@ public final class StagePlanner {
         mayRunOldTemplate(),
         predecessorReplicas(),
         history,
-        forWorkers());
+        TrialTerms.forWorkers(context));
   }
 
   /**
@@ -136,8 +132,11 @@ public final class StagePlanner {
     if (failure.isPresent()) {
       return new Status(StagePhase.ROLLOUT_FAILED, RolloutMessages.failed(context, failure.get()));
     }
+    if (context.isRenewing()) {
+      return new Status(StagePhase.ROLLOUT_FAILED, RolloutMessages.renewing(history.failedSpec()));
+    }
     if (history.state() == VersionState.QUEUED) {
-      return new Status(StagePhase.QUEUED, RolloutMessages.QUEUED);
+      return new Status(StagePhase.QUEUED, RolloutMessages.queued(context));
     }
     var isOnTrial = history.state() == VersionState.ON_TRIAL;
     var halt = haltReason().filter(any -> isOnTrial);
@@ -149,7 +148,7 @@ public final class StagePlanner {
             .startProblem()
             .filter(problem -> isReplacingPods() && problem.kind() != StartProblem.Kind.SLOW)
             .map(problem -> RolloutMessages.waiting(context, problem))
-            .orElse("");
+            .orElse(context.hasSpecFailed() ? RolloutMessages.RETRYING : "");
     if (context.replicas() > 0 && live.podsOtherThan(context.target()).findAny().isPresent()) {
       return new Status(StagePhase.ROLLING_OUT, waiting);
     }
@@ -240,56 +239,5 @@ public final class StagePlanner {
       return wanted;
     }
     return missing <= 0 ? 0 : context.stopsFirst() ? missing - 1 : wanted;
-  }
-
-  private RolloutState forWorkers() {
-    var trial = history.trial();
-    if (trial == null) {
-      return RolloutState.accepting(history.proven());
-    }
-    var isOnPoisonOnly =
-        live.fallback().filter(LiveStage.Fallback::differsOnlyInOnPoison).isPresent();
-    var isAlone = isAlone();
-    var baseline = trial.baseline();
-    if (isOnPoisonOnly && !baseline.blocked().isEmpty()) {
-      // A blocked version cannot show its failure rate, and the same code fails on the same
-      // records.
-      baseline = new Baseline(baseline.blocked(), FailureRate.EVERY_RECORD, baseline.batchTime());
-    } else if (baseline.recordsPerFailure() == 0) {
-      baseline = new Baseline(baseline.blocked(), usualFailureRate(isAlone), baseline.batchTime());
-    }
-    return new RolloutState(
-        history.hasOutdatedProof() ? RolloutState.outdated(history.proven()) : history.proven(),
-        context.hasFailedOnRecords() ? trial.version() : "",
-        isAlone ? trial.version() : "",
-        baseline,
-        new TrialPolicy(
-            request.trialDuration(),
-            trial.recordFailures().requiresRetrial() ? trial.version() : "",
-            isOnPoisonOnly ? trial.version() : ""));
-  }
-
-  /**
-   * The rate for a trial before which no record was given up lately. One bad record must not fail a
-   * lone version if that would stop the stage, or if such records may be normal.
-   */
-  private long usualFailureRate(boolean isAlone) {
-    var known = Optional.ofNullable(history.recordsPerFailure());
-    var isUnknown =
-        known.isEmpty() && live.fallback().filter(LiveStage.Fallback::canGiveUpRecords).isPresent();
-    return isAlone && (isUnknown || context.obstacle().isPresent())
-        ? FailureRate.ONE_PERCENT
-        : known.orElse(0L);
-  }
-
-  /** Whether the version on trial has nobody to leave its partitions to. */
-  private boolean isAlone() {
-    var version = history.trial().version();
-    if (history.state() == VersionState.ROLLED_BACK) {
-      return context.returnsBesideWorkers()
-          && live.podsOtherThan(version).noneMatch(StagePod::isReady);
-    }
-    return context.target().equals(version)
-        && live.podsOtherThan(version).allMatch(pod -> context.isProvenBroken() && !pod.isReady());
   }
 }

@@ -65,14 +65,15 @@ final class VersionTransitions {
   private static Trial nextTrial(PlanningContext context) {
     var earlier = context.history().trial();
     var isEdit = context.request().source() == StageRequest.Source.EDIT;
-    // An upgrade or a rotated Secret changes the hash of a failed version, but does not fix it.
-    var hasFailedBefore =
-        context.hasFailedOnRecords()
-            || !isEdit && earlier != null && earlier.recordFailures().isFinal();
+    var isSpecUnchanged =
+        context.hasSpecFailed()
+            ? context.history().failedSpec().isSpecUnchanged()
+            : !isEdit && (earlier == null || earlier.isSpecUnchanged());
+    var hasFailedBefore = context.hasFailedOnRecords() || context.hasSpecFailed();
     return (earlier == null ? Trial.of(context.wanted(), Baseline.NONE) : earlier)
         .forVersion(
             context.wanted(),
-            !isEdit && (earlier == null || earlier.isSpecUnchanged()),
+            isSpecUnchanged,
             hasFailedBefore ? RecordFailures.INHERITED : RecordFailures.NONE);
   }
 

@@ -5,10 +5,12 @@ import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.WaitKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
@@ -129,6 +131,33 @@ record WorkerEvidence(LiveStage live, String version) {
     return discards;
   }
 
+  /**
+   * Whether a worker is failing or hanging on a record, or cannot reach a service that it needs.
+   */
+  boolean isFailing() {
+    return reports().anyMatch(WorkerEvidence::isFailing);
+  }
+
+  private static boolean isFailing(WorkerReport report) {
+    return report.partitions().stream().anyMatch(one -> one.waitsFor(WaitReason.POISON_RECORD))
+        || report.diagnostics().problem(WorkerProblem.Kind.NO_RECORD_SUCCEEDS).isPresent()
+        || report.diagnostics().problem(WorkerProblem.Kind.LONG_CALL).isPresent()
+        || report.recovery() != null
+            && report.recovery().cause() == FailureKind.PROCESSOR_UNAVAILABLE;
+  }
+
+  /** Whether it has a pod that is not known to be on trial, and so applies {@code onPoison}. */
+  boolean hasTrustedPod() {
+    return live.podsOf(version)
+        .anyMatch(pod -> pod.report().filter(one -> one.diagnostics().awaitsProof()).isEmpty());
+  }
+
+  /** Whether it has pods, and each has a recent report, even if it is not ready. */
+  boolean isFullyObserved() {
+    return reports().findAny().isPresent()
+        && live.podsOf(version).allMatch(pod -> pod.report().isPresent());
+  }
+
   /** Whether every ready worker has a recent report. */
   boolean haveAllReported() {
     return live.podsOf(version).noneMatch(pod -> pod.isReady() && pod.report().isEmpty());
@@ -191,7 +220,7 @@ record WorkerEvidence(LiveStage live, String version) {
             .map(Duration::ofSeconds);
     return new Baseline(
         blocked,
-        recentFailureRate().orElse(before.recordsPerFailure()),
+        recentFailureRate().orElse(before.tolerance()),
         Stream.concat(Stream.of(before.batchTime()), batchTime)
             .max(Duration::compareTo)
             .orElseThrow());
@@ -223,14 +252,14 @@ record WorkerEvidence(LiveStage live, String version) {
     }
   }
 
-  private Optional<Long> recentFailureRate() {
+  private Optional<Tolerance> recentFailureRate() {
     return live.kafka()
         .filter(kafka -> kafka.givenUp() > 0 && reports().findAny().isPresent())
         .map(kafka -> FailureRate.of(kafka.recordsIn(), kafka.givenUp()));
   }
 
   /** The {@link FailureRate} to remember. A worker on trial cannot show it. */
-  Long failureRateAfter(Long known) {
+  Tolerance failureRateAfter(Tolerance known) {
     var counters =
         reports()
             .filter(report -> !report.diagnostics().awaitsProof())

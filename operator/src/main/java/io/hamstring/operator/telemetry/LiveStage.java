@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.operator.desired.Strategy;
 import java.util.List;
 import java.util.Optional;
@@ -43,13 +44,13 @@ public record LiveStage(
 
   /**
    * @param version its proven version
-   * @param recordsPerFailure as the operator remembers it for that stage, or null
+   * @param tolerance as the operator remembers it for that stage
    * @param hasUsualOutputs whether it is known to have an output for at least one input in ten
    */
   public record Predecessor(
       String name,
       String version,
-      Long recordsPerFailure,
+      Tolerance tolerance,
       boolean hasUsualOutputs,
       Deployment deployment) {}
 
@@ -58,6 +59,8 @@ public record LiveStage(
    *
    * @param missing a Secret or ConfigMap that its pods need and that is known not to exist
    * @param hasOtherSecrets whether a new pod would read other values than those that were proven
+   * @param renewal the version that its pod template has with the current values; empty if a Secret
+   *     is missing
    * @param canGiveUpRecords whether it has a dead-letter topic or skips records
    * @param differsOnlyInOnPoison whether the spec's version is identical apart from {@code
    *     onPoison}
@@ -66,6 +69,7 @@ public record LiveStage(
       Wiring wiring,
       Optional<String> missing,
       boolean hasOtherSecrets,
+      Optional<String> renewal,
       boolean canGiveUpRecords,
       boolean differsOnlyInOnPoison) {}
 

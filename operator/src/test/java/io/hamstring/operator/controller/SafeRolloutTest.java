@@ -161,7 +161,7 @@ class SafeRolloutTest {
     apply(withDeadLetters(2));
 
     assertThat(rolloutState().alone()).isEqualTo(template());
-    assertThat(rolloutState().baseline().recordsPerFailure()).isEqualTo(rate);
+    assertThat(rolloutState().baseline().tolerance().recordsPerFailure()).isEqualTo(rate);
   }
 
   @Test
@@ -214,7 +214,8 @@ class SafeRolloutTest {
 
     apply(withDeadLetters(2));
 
-    eventually(() -> assertThat(rolloutState().baseline().recordsPerFailure()).isEqualTo(100));
+    eventually(
+        () -> assertThat(rolloutState().baseline().tolerance().recordsPerFailure()).isEqualTo(100));
   }
 
   private static String withDeadLetters(int concurrency) {

@@ -2,13 +2,12 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.operator.spec.Mappers;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
-import io.hamstring.operator.stage.SimulatedStage.Traffic;
 import io.hamstring.operator.stage.StageRequest.Source;
-import java.io.IOException;
-import java.time.Duration;
+import io.hamstring.operator.stage.runtime.HistoryJson;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,37 +63,6 @@ class FailedTrialTest {
   }
 
   @Test
-  void oneDependencyFaultCountsOnceEvenIfItFailsSeveralAttempts() {
-    var canary = startHealthyCanary();
-    stage.pods().stream().filter(pod -> pod != canary).forEach(pod -> pod.setBlocked(true));
-    canary.failOnRecord();
-    stage.run(50);
-    canary.failOnRecord();
-    stage.run(50).pods().forEach(pod -> pod.setBlocked(false));
-
-    assertThat(stage.run(200).plan.history().trial().recordFailures().confirmed()).isEqualTo(1);
-    assertThat(stage.run(200).plan.history().proven()).isEqualTo(stage.version);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"nothing, 1", "discard, 0", "exit, 0"})
-  void failureIsConfirmedOnlyIfTheProvenWorkersDemonstrablyDiscardedNothing(
-      String whileUnobserved, int confirmed) {
-    var canary = startHealthyCanary();
-    stage.hasOperator = false;
-    canary.failOnRecord();
-    if (whileUnobserved.equals("discard")) {
-      stage.pods().get(0).discardRecord();
-    } else if (whileUnobserved.equals("exit")) {
-      stage.deployment.pods.remove(0);
-    }
-    stage.run(30).hasOperator = true;
-
-    assertThat(stage.run(30).plan.history().trial().recordFailures().confirmed())
-        .isEqualTo(confirmed);
-  }
-
-  @Test
   void versionThatCannotBeRolledBackKeepsBeingRetried() {
     stage.changeOutputs(Behaviour.SOMETIMES_THROWING);
 
@@ -103,23 +71,12 @@ class FailedTrialTest {
   }
 
   @Test
-  void stageWithRegularDeadLettersKeepsRetrying() {
-    var noisy = new SimulatedStage(OptionalInt.of(2));
-    noisy.hasBadRecords = true;
-    noisy.run(60).edit(Behaviour.SOMETIMES_THROWING);
-
-    assertThat(noisy.run(3600).plan.history().state()).isEqualTo(VersionState.FAILED);
-  }
-
-  @Test
-  void historySurvivesSerializationAtEveryStep() throws IOException {
-    var json = Mappers.acrossReleases().build();
+  void historySurvivesSerializationAtEveryStep() {
     stage.edit(Behaviour.GOOD);
     stage.run(120).edit(Behaviour.SOMETIMES_THROWING);
     for (int step = 0; step < 40; step++) {
       var history = stage.run(5).plan.history();
-      assertThat(json.readValue(json.writeValueAsString(history), RolloutHistory.class))
-          .isEqualTo(history);
+      assertThat(HistoryJson.read(HistoryJson.write(history))).hasValue(history);
     }
     assertThat(stage.plan.history().hasFinalFailureOf(stage.version)).isTrue();
   }
@@ -129,12 +86,13 @@ class FailedTrialTest {
     stage.edit(Behaviour.GOOD);
     stage.run(200).traffic = Traffic.NONE;
     stage.revertTo(first);
-    stage.run(200).pods().get(0).failOnRecord();
+    stage.run(200).timeOutFor(3600);
+    stage.traffic = Traffic.ALL_PARTITIONS;
 
     assertThat(stage.run(600).deployment.describePods()).isEqualTo(first + "=2");
     assertThat(stage.plan.message())
         .contains("this rollout reverts it", "hamstring.io/trust-version=" + first);
-    assertThat(stage.plan.forWorkers().baseline().recordsPerFailure()).isEqualTo(100);
+    assertThat(stage.plan.forWorkers().baseline().tolerance()).isEqualTo(new Tolerance.Assumed());
   }
 
   @Test
@@ -148,15 +106,18 @@ class FailedTrialTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, true, 1", "true, false, 0", "false, true, 0"})
+  @CsvSource({"true, true, ProvenCode", "true, false, None", "false, true, None"})
   void onlyAnOnPoisonEditOfABlockedStageToleratesFurtherBadRecords(
-      boolean isOnPoisonOnly, boolean isBlocked, long recordsPerFailure) {
-    stage.pods().get(0).setBlocked(isBlocked);
+      boolean isOnPoisonOnly, boolean isBlocked, String tolerance) {
+    stage.canGiveUpRecords = false;
+    if (isBlocked) {
+      stage.input.logs.get(0).makeNextBad();
+    }
     stage.isOnPoisonOnly = isOnPoisonOnly;
     stage.edit(Behaviour.GOOD);
     var rollout = stage.run(5).plan.forWorkers();
 
-    assertThat(rollout.baseline().recordsPerFailure()).isEqualTo(recordsPerFailure);
+    assertThat(rollout.baseline().tolerance().getClass().getSimpleName()).isEqualTo(tolerance);
     assertThat(rollout.policy().onPoisonOnly()).isEqualTo(isOnPoisonOnly ? stage.version : "");
   }
 
@@ -183,15 +144,5 @@ class FailedTrialTest {
         .contains("helm rollback")
         .containsOnlyOnce(";")
         .doesNotContain("spec");
-  }
-
-  private SimulatedPod startHealthyCanary() {
-    stage.trialDuration = Duration.ofMinutes(2);
-    stage.edit(Behaviour.GOOD);
-    assertThat(stage.run(60).plan.history().state()).isEqualTo(VersionState.ON_TRIAL);
-    return stage.pods().stream()
-        .filter(pod -> pod.version().equals(stage.version))
-        .findAny()
-        .orElseThrow();
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.operator.telemetry.LiveStage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +42,15 @@ class FailureRateTest {
       Long next) {
     var lately = new LiveStage.Kafka(true, recordsLately, givenUpLately);
 
-    assertThat(FailureRate.next(known, records, givenUp, lately)).isEqualTo(next);
-    assertThat(FailureRate.next(next, records, givenUp, lately)).as("repeated").isEqualTo(next);
+    assertThat(FailureRate.next(of(known), records, givenUp, lately)).isEqualTo(of(next));
+    assertThat(FailureRate.next(of(next), records, givenUp, lately))
+        .as("repeated")
+        .isEqualTo(of(next));
+  }
+
+  private static Tolerance of(Long recordsPerFailure) {
+    return recordsPerFailure == null
+        ? new Tolerance.Unknown()
+        : Tolerance.ofRecordsPerFailure(recordsPerFailure);
   }
 }

@@ -3,8 +3,9 @@ package io.hamstring.operator.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.stage.SimulatedInput.BadRecords;
+import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
-import io.hamstring.operator.stage.SimulatedStage.Traffic;
 import io.hamstring.operator.stage.StageRequest.Source;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StartProblem;
@@ -66,6 +67,8 @@ class RandomStageLifeTest {
     SUSPEND,
     SCALE,
     SECRET,
+    ROTATION,
+    DEPENDENCY_FAULTS,
     SKIP,
     TRAFFIC,
     HIDDEN_WORKERS,
@@ -87,8 +90,8 @@ class RandomStageLifeTest {
   @ValueSource(booleans = {false, true})
   void stageSurvivesEveryCombination(boolean maySleep) {
     for (int seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
-      var run = new Run(new Random(seed), maySleep);
-      run.stage.hasBadRecords = seed % 3 == 0;
+      var badRecords = BadRecords.values()[seed % BadRecords.values().length];
+      var run = new Run(new Random(seed), maySleep, badRecords);
       run.stage.trialDuration = Duration.ofSeconds(seed % 5 == 0 ? 300 : 10);
       try {
         run.play();
@@ -127,6 +130,7 @@ class RandomStageLifeTest {
 
     private final Random random;
     private final SimulatedStage stage;
+    private final TrialInvariants trials;
     private final List<String> versions = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
 
@@ -137,16 +141,18 @@ class RandomStageLifeTest {
     private String outageVersion;
     private Instant busyAt;
     private Instant lackedNodeAt = Instant.MIN;
+    private Instant hungAt = Instant.MIN;
     private long oldWorkers;
-    private String finallyFailed;
 
-    Run(Random random, boolean maySleep) {
+    Run(Random random, boolean maySleep, BadRecords badRecords) {
       this.random = random;
       stage =
           new SimulatedStage(
               random.nextBoolean() && !maySleep
                   ? OptionalInt.empty()
-                  : OptionalInt.of(1 + random.nextInt(3)));
+                  : OptionalInt.of(1 + random.nextInt(3)),
+              badRecords);
+      trials = new TrialInvariants(stage);
       stage.hasState = random.nextInt(4) == 0;
       stage.maySleep = maySleep;
       outageSince = stage.now;
@@ -157,7 +163,7 @@ class RandomStageLifeTest {
       stage.run(60);
       versions.add(stage.version);
       checkFallingAsleep();
-      for (int i = 0; i < EVENTS; i++) {
+      for (int i = 0; i < EVENTS && !trials.hasMissedABug(); i++) {
         if (stage.maySleep && random.nextInt(3) == 0) {
           toggleTraffic();
         }
@@ -170,7 +176,10 @@ class RandomStageLifeTest {
       mendCluster();
       run(SECONDS_TO_SETTLE);
       followAdviceToTryAgain();
-      checkEnd();
+      followAdviceToTrust();
+      if (!trials.hasMissedABug()) {
+        checkEnd();
+      }
     }
 
     private void toggleTraffic() {
@@ -202,12 +211,33 @@ class RandomStageLifeTest {
       }
     }
 
+    /**
+     * Without proven workers, a good version stays blocked if bad records come first. The status
+     * then advises trusting it. A missing tolerance would be a defect, and is not excused.
+     */
+    private void followAdviceToTrust() {
+      var plan = stage.plan;
+      if (Behaviour.of(stage.version).works()
+          && stage.input.badRecords.keepArriving()
+          && waitsWithGoodReason(plan)
+          && stage.readyPodsOf(plan.history().proven()) == 0
+          && plan.forWorkers().baseline().tolerance().allowsFailures()) {
+        assertThat(plan.message()).contains("trust the version");
+        stage.annotations.put(PipelineAnnotations.TRUST_VERSION, stage.version);
+        run(SECONDS_TO_SETTLE);
+      }
+    }
+
     private <T> T any(List<T> values) {
       return values.get(random.nextInt(values.size()));
     }
 
+    /** A version without outputs gets no tolerance, so it cannot pass among bad records. */
     private Behaviour anyBehaviour() {
-      return any(List.of(Behaviour.values()));
+      var behaviour = any(List.of(Behaviour.values()));
+      return behaviour == Behaviour.FILTERING && stage.input.badRecords.keepArriving()
+          ? Behaviour.GOOD
+          : behaviour;
     }
 
     private void apply(Event event) {
@@ -229,7 +259,9 @@ class RandomStageLifeTest {
           stage.standby = stage.maySleep ? 0 : 1 - stage.standby;
           versions.add(stage.edit(anyBehaviour()));
         }
-        case SECRET -> changeSecret();
+        case SECRET -> changeSecret(stage::changeSecret);
+        case ROTATION -> changeSecret(stage::rotateSecret);
+        case DEPENDENCY_FAULTS -> timeOutTwice();
         case HIDDEN_WORKERS -> stage.hasReports ^= true;
         case RENAME -> rename();
         case INVALID_EDIT -> stage.source = isApplied() ? Source.EARLIER_SPEC : Source.EDIT;
@@ -281,11 +313,20 @@ class RandomStageLifeTest {
     }
 
     /** Changes the Secret. Earlier versions have other values, so an undo cannot lead to them. */
-    private void changeSecret() {
+    private void changeSecret(Runnable change) {
       if (stage.hasOperator && stage.predecessor == null && stage.deployment != null) {
-        stage.changeSecret();
+        change.run();
         versions.clear();
         versions.add(stage.version);
+      }
+    }
+
+    /** The second fault hits the next attempt of a canary that the first one has failed. */
+    private void timeOutTwice() {
+      for (int fault = 0; fault < 2; fault++) {
+        trials.startFault();
+        stage.timeOutFor(20);
+        run(50);
       }
     }
 
@@ -336,15 +377,18 @@ class RandomStageLifeTest {
     }
 
     private void run(int seconds) {
-      for (int i = 0; i < seconds; i += SimulatedStage.STEP_SECONDS) {
+      for (int i = 0; i < seconds && !trials.hasMissedABug(); i += SimulatedStage.STEP_SECONDS) {
         if (stage.hasOperator && stage.source == Source.EDIT
             || stage.hasKafka && stage.traffic != Traffic.NONE) {
           busyAt = stage.now;
         }
         stage.step();
+        trials.check();
+        if (trials.hasMissedABug()) {
+          return;
+        }
         if (stage.hasOperator) {
           checkSleep();
-          checkFinalFailure();
           checkHistory();
           checkStatus();
           continueReplay();
@@ -382,18 +426,6 @@ class RandomStageLifeTest {
           .noneMatch(SimulatedPod::givesUpGoodRecords);
     }
 
-    /** A final failure hits only a broken version, and lasts until another version is wanted. */
-    private void checkFinalFailure() {
-      var plan = stage.plan;
-      var wanted = plan.wantedVersion();
-      var isFinal = plan.history().hasFinalFailureOf(wanted);
-      if (isFinal || wanted.equals(finallyFailed)) {
-        assertThat(Behaviour.of(wanted).works()).as("a healthy version failed finally").isFalse();
-        assertThat(plan.history().state()).isEqualTo(VersionState.ROLLED_BACK);
-      }
-      finallyFailed = isFinal ? wanted : null;
-    }
-
     private void checkStatus() {
       var plan = stage.plan;
       var message = plan.message();
@@ -403,7 +435,7 @@ class RandomStageLifeTest {
         assertThat(holder.version()).isEqualTo(plan.history().proven());
         assertThat(holder.replicas()).isEqualTo(wantedPods(plan));
       }
-      if (message.contains("trust the version")) {
+      if (message.contains("trust the version") && !trials.canGoodVersionFail()) {
         assertThat(Behaviour.of(plan.history().trial().version()).works())
             .as("a good version is blamed")
             .isFalse();
@@ -449,6 +481,7 @@ class RandomStageLifeTest {
     private void checkOutage() {
       var pods = stage.pods();
       noteProgressTowardsRecords(pods);
+      hungAt = pods.stream().anyMatch(SimulatedPod::hangs) ? stage.now : hungAt;
       if (pods.stream()
           .flatMap(pod -> pod.problem().stream())
           .anyMatch(problem -> problem.kind() == StartProblem.Kind.NO_NODE)) {
@@ -462,6 +495,7 @@ class RandomStageLifeTest {
           // No version works with a wrong Secret, so an earlier turn would not help.
           || stage.isSecretWrong && stage.plan.rollout() == StagePhase.QUEUED
           || pods.stream().anyMatch(SimulatedPod::works)
+          || isWithinTolerance()
           || stage.plan.message().contains("continue where they can")
               && pods.stream().anyMatch(SimulatedPod::commitsPartly)
           || waitsWithGoodReason(stage.plan)) {
@@ -471,7 +505,19 @@ class RandomStageLifeTest {
       checkCeiling();
       assertThat(Duration.between(servedAt, stage.now))
           .as("time without a working version")
-          .isLessThanOrEqualTo(allowedOutage(pods));
+          .isLessThanOrEqualTo(allowedOutage(pods).plus(laterDetectionOfHangs()));
+    }
+
+    /** Whether a version that works for most records is running a trial that it has not failed. */
+    private boolean isWithinTolerance() {
+      var plan = stage.plan;
+      return plan.history().state() == VersionState.ON_TRIAL
+          && plan.forWorkers().baseline().tolerance().allowsFailures()
+          && stage.pods().stream()
+              .anyMatch(
+                  pod ->
+                      pod.hasCommitted()
+                          && Behaviour.of(pod.version()) == Behaviour.SOMETIMES_THROWING);
     }
 
     /**
@@ -489,7 +535,14 @@ class RandomStageLifeTest {
       }
       assertThat(Duration.between(outageSince, stage.now))
           .as("whole outage")
-          .isLessThanOrEqualTo(OUTAGE_CEILING);
+          .isLessThanOrEqualTo(OUTAGE_CEILING.plus(laterDetectionOfHangs()));
+    }
+
+    /** The manual adds the amount by which the trial duration exceeds 30 seconds. */
+    private Duration laterDetectionOfHangs() {
+      return hungAt.isAfter(servedAt)
+          ? Duration.ofSeconds(Math.max(0, stage.trialDuration.toSeconds() - 30))
+          : Duration.ZERO;
     }
 
     private Duration allowedOutage(List<SimulatedPod> pods) {
@@ -538,7 +591,7 @@ class RandomStageLifeTest {
       } else {
         assertThat(plan.phase()).isEqualTo(StagePhase.ROLLOUT_FAILED);
         if (Behaviour.of(stage.version) == Behaviour.SOMETIMES_THROWING
-            && !stage.hasBadRecords
+            && !stage.input.badRecords.keepArriving()
             && stage.canProvenVersionReturn()) {
           assertThat(stage.pods()).as("the retries have ended").allMatch(SimulatedPod::works);
         }

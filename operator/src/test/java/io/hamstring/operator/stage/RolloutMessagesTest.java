@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
@@ -63,7 +64,7 @@ class RolloutMessagesTest {
             StageRequest.Source.SAME_SPEC);
     var history =
         RolloutHistory.proven("v1")
-            .withRecordsPerFailure(recordsPerFailure)
+            .withTolerance(Tolerance.ofRecordsPerFailure(recordsPerFailure))
             .in(VersionState.ON_TRIAL, RolloutHistory.Trial.of("v2", Baseline.NONE));
     return StagePlanner.plan(request, live(), Optional.of(history), true, StageLimits.DEFAULT, T0)
         .message();
@@ -87,7 +88,8 @@ class RolloutMessagesTest {
         Optional.of(deployment),
         List.of(blockedWorker()),
         Optional.empty(),
-        Optional.of(new LiveStage.Fallback(WIRING, Optional.empty(), false, true, false)),
+        Optional.of(
+            new LiveStage.Fallback(WIRING, Optional.empty(), false, Optional.empty(), true, false)),
         Optional.of(new LiveStage.Kafka(true, 4, 0)));
   }
 

@@ -1,11 +1,14 @@
 package io.hamstring.operator.stage;
 
+import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.operator.autoscaler.ScalingDecision;
 import io.hamstring.operator.autoscaler.SleepRule;
 import io.hamstring.operator.autoscaler.WorkerNeed;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.stage.SimulatedInput.BadRecords;
+import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.StageRequest.Source;
 import io.hamstring.operator.telemetry.LiveStage;
@@ -16,13 +19,19 @@ import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.telemetry.Wiring;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A stage in a simulated cluster. Tests change its fields, and the real planner decides. */
@@ -30,19 +39,8 @@ final class SimulatedStage {
 
   static final int STEP_SECONDS = 5;
 
-  /** How long a worker needs to get the one partition with traffic from its owner. */
-  private static final Duration HANDOVER_TIME = Duration.ofSeconds(30);
-
-  enum Traffic {
-    NONE,
-    ALL_PARTITIONS,
-    ONE_PARTITION,
-    /**
-     * The traffic is in one partition, which the assignor keeps from a new worker while an old one
-     * is left.
-     */
-    OUT_OF_REACH
-  }
+  /** The operator counts recent discards over five minutes. */
+  private static final int WINDOW_STEPS = 300 / STEP_SECONDS;
 
   // What users ask for.
   String version;
@@ -64,8 +62,11 @@ final class SimulatedStage {
   boolean hasOperator = true;
   boolean hasTurn = true;
   boolean hasState;
-  boolean hasBadRecords;
   boolean hasReports = true;
+  final SimulatedInput input;
+
+  /** How long the kubelet takes to update the rollout ConfigMap in a running pod. */
+  Duration configMapDelay = Duration.ZERO;
 
   /** Pods of these versions need something that is missing, and the operator cannot see that. */
   final Set<String> unstartable = new HashSet<>();
@@ -78,19 +79,21 @@ final class SimulatedStage {
   DeploymentModel<SimulatedPod> deployment;
   DeploymentModel<SimulatedPod> predecessor;
   StagePlan plan;
+  boolean hasPlannedEdit;
   ScalingDecision scaling = ScalingDecision.of(1, now);
   private RolloutHistory history;
   private RolloutHistory predecessorsHistory;
   private OptionalInt predecessorsReplicas;
-  private RolloutState rollout = RolloutState.accepting("");
+  private final NavigableMap<Instant, RolloutState> rollouts =
+      new TreeMap<>(Map.of(Instant.MIN, RolloutState.accepting("")));
   private OptionalInt replicasBeforeStop = OptionalInt.empty();
 
   private final Map<String, Wiring> wirings = new HashMap<>();
-  private final Map<SimulatedPod, Instant> createdAt = new HashMap<>();
+  private final Deque<LiveStage.Kafka> totals = new ArrayDeque<>();
+  private int createdPods;
   private Wiring wiring = new Wiring(Set.of("kafka"), "group", Set.of("in"), Set.of("out"));
   private Instant refusedSince;
-  private long committed;
-  private long logEnd;
+
   private String previousProven;
 
   /** The proven version whose state another one has changed, or null. */
@@ -99,13 +102,19 @@ final class SimulatedStage {
   // The Secret, and by version how often it had changed when the version was made.
   private final Map<String, Integer> secretChangesAt = new HashMap<>();
   private int secretChanges;
+  private int oldestValidSecret;
   boolean isSecretWrong;
   private boolean podsReadWrongSecret;
   private Behaviour edited;
 
   /** A stage whose first version works. */
   SimulatedStage(OptionalInt replicas) {
+    this(replicas, BadRecords.NONE);
+  }
+
+  SimulatedStage(OptionalInt replicas, BadRecords badRecords) {
     this.replicas = replicas;
+    input = new SimulatedInput(badRecords);
     edit(Behaviour.GOOD);
   }
 
@@ -137,9 +146,27 @@ final class SimulatedStage {
   /** Overwrites the Secret with a wrong value, or corrects it. */
   void changeSecret() {
     isSecretWrong ^= true;
+    rotateSecret();
+  }
+
+  /** Gives the Secret a new value. The old one stays valid. */
+  void rotateSecret() {
     secretChanges++;
     source = Source.SAME_SPEC;
     edit(edited);
+  }
+
+  void revokeOldSecrets() {
+    oldestValidSecret = secretChanges;
+  }
+
+  /** Lets the calls of all running workers time out for a while. */
+  void timeOutFor(int seconds) {
+    workers().forEach(worker -> worker.timeOutUntil(now.plusSeconds(seconds)));
+  }
+
+  List<SimulatedWorker> workers() {
+    return pods().stream().flatMap(pod -> pod.worker().stream()).toList();
   }
 
   void changeAddress(Behaviour behaviour) {
@@ -182,33 +209,23 @@ final class SimulatedStage {
   }
 
   void step() {
-    now = now.plusSeconds(STEP_SECONDS);
-    var pods = pods();
-    // Records that have woken a stage stay until a worker commits them.
-    var load = maySleep && traffic == Traffic.NONE && hasLag() ? Traffic.ALL_PARTITIONS : traffic;
-    for (var pod : pods) {
-      var isOnlyVersion =
-          pods.stream()
-              .allMatch(other -> other.version().equals(pod.version()) || !other.isRunning());
-      var hasRecords =
-          switch (load) {
-            case NONE -> false;
-            case ALL_PARTITIONS -> true;
-            case ONE_PARTITION ->
-                isOnlyVersion || !now.isBefore(createdAt.get(pod).plus(HANDOVER_TIME));
-            case OUT_OF_REACH -> isOnlyVersion;
-          };
-      pod.prepare(podsReadWrongSecret, unstartable.contains(pod.version()));
-      pod.run(
-          STEP_SECONDS,
-          rollout,
-          hasKafka && !areWorkersCutOff,
-          hasRecords,
-          !hasRecords && traffic != Traffic.ONE_PARTITION);
+    totals.add(new LiveStage.Kafka(hasKafka, input.provenRecords, input.provenDiscards));
+    if (totals.size() > WINDOW_STEPS) {
+      totals.remove();
     }
+    var pods = pods();
+    for (var pod : pods) {
+      pod.prepare(secretChanges, podsReadWrongSecret, unstartable.contains(pod.version()));
+      pod.worker().ifPresent(worker -> worker.setOutage(outageOf(pod)));
+    }
+    var workers =
+        workers().stream().sorted(Comparator.comparing(SimulatedWorker::startedAt)).toList();
+    for (int second = 0; second < STEP_SECONDS; second++) {
+      runOneSecond(workers);
+    }
+    pods.forEach(pod -> pod.sync(now, rollouts.lastEntry().getValue(), input));
     // The operator notices a change of the Secret before a pod has started.
     podsReadWrongSecret = isSecretWrong;
-    moveOffsets();
     if (hasOperator) {
       runOperator();
     }
@@ -222,6 +239,7 @@ final class SimulatedStage {
   private void runOperator() {
     scaling = maySleep && plan != null ? decideSleep() : scaling;
     plan = plan(Optional.ofNullable(history));
+    hasPlannedEdit = source == Source.EDIT;
     followState();
     write();
     if (maySleep && source == Source.EDIT) {
@@ -263,23 +281,29 @@ final class SimulatedStage {
   }
 
   boolean hasLag() {
-    return committed < logEnd;
+    return input.committed() < input.end();
   }
 
-  private void moveOffsets() {
-    if (hasKafka && traffic != Traffic.NONE) {
-      logEnd++;
+  private FailureKind outageOf(SimulatedPod pod) {
+    if (!hasKafka || areWorkersCutOff) {
+      return FailureKind.TRANSPORT_LOST;
     }
-    if (hasKafka
-        && !areWorkersCutOff
-        && pods().stream().anyMatch(pod -> pod.isRunning() && pod.works())) {
-      committed = logEnd;
+    return pod.secret() < oldestValidSecret ? FailureKind.PROCESSOR_UNAVAILABLE : null;
+  }
+
+  private void runOneSecond(List<SimulatedWorker> workers) {
+    now = now.plusSeconds(1);
+    input.produce(hasKafka ? traffic : Traffic.NONE);
+    input.assign(workers.stream().filter(SimulatedWorker::isMember).toList());
+    for (var worker : workers) {
+      var mountedAt = Collections.max(List.of(worker.startedAt(), now.minus(configMapDelay)));
+      worker.run(now, rollouts.floorEntry(mountedAt).getValue(), canGiveUpRecords);
     }
   }
 
   private ScalingDecision decideSleep() {
     var poll = StageObservations.at(Duration.between(StageObservations.T0, now).toSeconds());
-    var seen = hasKafka ? poll.partition(0, committed, logEnd) : poll.unreachable();
+    var seen = hasKafka ? poll.partition(0, input.committed(), input.end()) : poll.unreachable();
     return new SleepRule(
             new PipelineKey("namespace", "pipeline").stage("work"),
             Optional.of(seen.build()),
@@ -316,10 +340,18 @@ final class SimulatedStage {
             wirings.get(proven),
             Optional.empty(),
             secretChangesAt.get(proven) != secretChanges,
+            Optional.of(renewalOf(proven)),
             canGiveUpRecords,
             isOnPoisonOnly);
     return StagePlanner.plan(
         request, live(Optional.of(fallback)), stored, hasTurn, StageLimits.DEFAULT, now);
+  }
+
+  private String renewalOf(String proven) {
+    var renewal = (isSecretWrong ? Behaviour.THROWING + "-" : "") + proven + "+" + secretChanges;
+    wirings.put(renewal, wirings.get(proven));
+    secretChangesAt.put(renewal, secretChanges);
+    return renewal;
   }
 
   private LiveStage live(Optional<LiveStage.Fallback> fallback) {
@@ -333,11 +365,19 @@ final class SimulatedStage {
                     new LiveStage.Predecessor(
                         "former",
                         predecessorsHistory.proven(),
-                        predecessorsHistory.recordsPerFailure(),
+                        predecessorsHistory.tolerance(),
                         predecessorsHistory.outputs() == OutputHistory.USUAL,
                         observe(model, predecessorsReplicas))),
         fallback,
-        Optional.of(new LiveStage.Kafka(hasKafka, 0, 0)));
+        Optional.of(recentRecords()));
+  }
+
+  private LiveStage.Kafka recentRecords() {
+    var before = totals.getFirst();
+    return new LiveStage.Kafka(
+        hasKafka,
+        input.provenRecords - before.recordsIn(),
+        input.provenDiscards - before.givenUp());
   }
 
   private LiveStage.Deployment observe(
@@ -362,7 +402,8 @@ final class SimulatedStage {
       previousProven = history.proven();
     }
     history = plan.history();
-    rollout = plan.forWorkers();
+    var entries = plan.forWorkers().entries();
+    rollouts.put(now, RolloutState.read(key -> entries.getOrDefault(key, "")));
     replicasBeforeStop = plan.replicas().beforeStop();
     if (deployment == null) {
       deployment = new DeploymentModel<>(this::newPod, () -> pods().size() < quota);
@@ -390,9 +431,6 @@ final class SimulatedStage {
   }
 
   private SimulatedPod newPod(String ofVersion) {
-    var pod =
-        new SimulatedPod("pod-" + createdAt.size(), ofVersion, now, waitForNode, hasBadRecords);
-    createdAt.put(pod, now);
-    return pod;
+    return new SimulatedPod("pod-" + createdPods++, ofVersion, now, waitForNode);
   }
 }

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.stage.SimulatedInput.BadRecords;
+import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
-import io.hamstring.operator.stage.SimulatedStage.Traffic;
 import io.hamstring.operator.stage.StageRequest.Source;
 import io.hamstring.operator.telemetry.StagePhase;
 import java.time.Duration;
@@ -341,8 +342,7 @@ class StagePlannerTest {
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
   void usualBadRecordsDoNotFailAChangeAfterAQuietHour(boolean maySleep, boolean isRenamed) {
-    var quiet = new SimulatedStage(OptionalInt.of(1));
-    quiet.hasBadRecords = true;
+    var quiet = new SimulatedStage(OptionalInt.of(1), BadRecords.REGULAR);
     quiet.maySleep = maySleep;
     quiet.run(60).traffic = Traffic.NONE;
     quiet.run(3600).source = Source.EDIT;
@@ -351,7 +351,8 @@ class StagePlannerTest {
     } else {
       quiet.edit(Behaviour.GOOD);
     }
-    assertThat(quiet.run(5).plan.forWorkers().baseline().recordsPerFailure()).isEqualTo(100);
+    assertThat(quiet.run(5).plan.forWorkers().baseline().tolerance().recordsPerFailure())
+        .isEqualTo(100);
 
     quiet.run(3600).traffic = Traffic.ALL_PARTITIONS;
 
@@ -363,7 +364,7 @@ class StagePlannerTest {
     rollOutWithoutTraffic(Behaviour.GOOD);
 
     assertThat(stage.run(3600).plan.forWorkers().alone()).isEqualTo(stage.version);
-    assertThat(stage.plan.forWorkers().baseline().recordsPerFailure()).isZero();
+    assertThat(stage.plan.forWorkers().baseline().tolerance().recordsPerFailure()).isZero();
   }
 
   @ParameterizedTest
@@ -374,8 +375,10 @@ class StagePlannerTest {
     unused.traffic = Traffic.NONE;
     unused.run(60).edit(Behaviour.GOOD);
 
-    assertThat(unused.run(10).plan.forWorkers().baseline().recordsPerFailure()).isZero();
-    assertThat(unused.run(60).plan.forWorkers().baseline().recordsPerFailure()).isEqualTo(assumed);
+    assertThat(unused.run(10).plan.forWorkers().baseline().tolerance().recordsPerFailure())
+        .isZero();
+    assertThat(unused.run(60).plan.forWorkers().baseline().tolerance().recordsPerFailure())
+        .isEqualTo(assumed);
   }
 
   @Test
@@ -460,9 +463,9 @@ class StagePlannerTest {
   void correctionOfAVersionThatNeverRanIsAFirstVersionToo() {
     var fresh = new SimulatedStage(OptionalInt.of(1));
     fresh.edit(Behaviour.WITHOUT_IMAGE);
-    fresh.run(60).traffic = Traffic.NONE;
+    fresh.traffic = Traffic.NONE;
 
-    fresh.edit(Behaviour.GOOD);
+    fresh.run(60).edit(Behaviour.GOOD);
 
     assertThat(fresh.run(60).plan.history()).isEqualTo(RolloutHistory.proven(fresh.version));
   }

@@ -3,9 +3,13 @@ package io.hamstring.operator.stage;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialReport;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.LiveStage;
@@ -15,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Judges the reports of workers, mostly of releases that do not report a trial. */
@@ -79,7 +84,7 @@ class WorkerEvidenceTest {
         of(fresh().waiting(2, WaitReason.POISON_RECORD).report(), LAG).extend(Baseline.NONE, "v3");
 
     assertThat(blocked.blocked()).containsExactly("in-2@5");
-    assertThat(blocked.recordsPerFailure()).isEqualTo(100);
+    assertThat(blocked.tolerance()).isEqualTo(new Tolerance.Measured(100));
     assertThat(of(fresh().report(), LAG).extend(blocked, "v3")).isEqualTo(blocked);
   }
 
@@ -137,6 +142,22 @@ class WorkerEvidenceTest {
   }
 
   @Test
+  void workerIsFailingWhileItRetriesHangsOrLacksAService() {
+    var reports =
+        Stream.of(WorkerProblem.Kind.NO_RECORD_SUCCEEDS, WorkerProblem.Kind.LONG_CALL)
+            .map(kind -> fresh().report().with(true, List.of(new WorkerProblem(kind, "", T0))));
+    var others =
+        Stream.of(
+                fresh().waiting(0, WaitReason.POISON_RECORD),
+                fresh().blocked(0, WaitCause.UNDECIDED, "timeout"),
+                fresh().recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0))
+            .map(Report::report);
+
+    assertThat(Stream.concat(reports, others)).allMatch(report -> of(report, LAG).isFailing());
+    assertThat(of(fresh().waiting(0, WaitReason.LEADER).report(), LAG).isFailing()).isFalse();
+  }
+
+  @Test
   void deadLettersAreNoState() {
     var report = fresh().state(null, null).deadLettered(3);
 
@@ -150,7 +171,7 @@ class WorkerEvidenceTest {
   }
 
   private static Baseline blockedAt(String... records) {
-    return new Baseline(new TreeSet<>(List.of(records)), 0, Duration.ZERO);
+    return new Baseline(new TreeSet<>(List.of(records)), new Tolerance.None(), Duration.ZERO);
   }
 
   private static Report fresh() {

@@ -352,6 +352,11 @@ public final class StageObservations {
       return this;
     }
 
+    public Report partitions(List<WorkerReport.PartitionReport> owned) {
+      partitions.addAll(owned);
+      return this;
+    }
+
     /** The worker owns this partition, and has committed up to this offset. */
     public Report committed(int partition, long offset) {
       partitions.add(

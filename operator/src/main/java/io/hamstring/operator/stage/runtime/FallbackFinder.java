@@ -39,12 +39,9 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
         .findFirst();
   }
 
-  /** Whether a new pod would start with other values from Secrets than its version names. */
-  boolean hasOtherSecrets(PipelineKey pipeline, PodTemplateSpec template) {
-    return watcher
-        .hashOfProven(pipeline, template.getSpec())
-        .filter(hash -> !hash.equals(SecretsStamp.of(template).hash()))
-        .isPresent();
+  /** The hash of the Secret values with which a new pod would start; empty if it could not. */
+  Optional<String> secretsHash(PipelineKey pipeline, PodTemplateSpec template) {
+    return watcher.hashOfProven(pipeline, template.getSpec());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.hamstring.operator.stage.runtime;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.operator.resources.OwnedResourceCache;
 import io.hamstring.operator.resources.StageDeployment;
 import io.hamstring.operator.resources.WorkerPodCache;
@@ -115,7 +116,7 @@ public record LiveStageReader(
                 new LiveStage.Predecessor(
                     predecessor.get(),
                     earlierHistory.map(RolloutHistory::proven).orElse(live.version()),
-                    earlierHistory.map(RolloutHistory::recordsPerFailure).orElse(null),
+                    earlierHistory.map(RolloutHistory::tolerance).orElseGet(Tolerance.Unknown::new),
                     earlierHistory
                         .filter(history -> history.outputs() == OutputHistory.USUAL)
                         .isPresent(),

@@ -202,7 +202,10 @@ public final class PipelinePlanner {
     }
     long ready = live.readyPodsOf(plan.version());
     if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
-      slots.occupy(key, ready, live.hasStartingCanary(plan.version()), now);
+      // The canary of a failed spec never becomes ready in an idle stage.
+      var isStarting =
+          live.hasStartingCanary(plan.version()) && plan.forWorkers().failed().isEmpty();
+      slots.occupy(key, ready, isStarting, now);
     } else {
       slots.release(key);
     }
@@ -249,8 +252,12 @@ public final class PipelinePlanner {
                       : Optional.<String>empty();
               var isOnPoisonOnly =
                   wanted.filter(one -> isOnPoisonOnly(inputs, template, one)).isPresent();
+              var secrets = fallbacks.secretsHash(PipelineKey.of(inputs.pipeline()), template);
               var hasOtherSecrets =
-                  fallbacks.hasOtherSecrets(PipelineKey.of(inputs.pipeline()), template);
+                  secrets
+                      .filter(hash -> !hash.equals(SecretsStamp.of(template).hash()))
+                      .isPresent();
+              var renewal = secrets.map(hash -> PodTemplates.renewed(template, hash));
               return reader
                   .objects()
                   .settingsOf(namespace, template.getSpec())
@@ -260,9 +267,10 @@ public final class PipelinePlanner {
                               Wiring.of(settings),
                               missing,
                               hasOtherSecrets,
+                              renewal.map(PodTemplates::versionOf),
                               canGiveUpRecords(settings),
                               isOnPoisonOnly))
-                  .map(fallback -> new ProvenTemplate(template, fallback));
+                  .map(fallback -> new ProvenTemplate(template, renewal, fallback));
             });
   }
 
@@ -320,8 +328,10 @@ public final class PipelinePlanner {
             .map(ProvenTemplate::template)
             .filter(any -> history.trial() != null && history.predecessor() == null);
     var template =
-        wanted
+        Stream.of(wanted, inputs.proven().flatMap(ProvenTemplate::renewal))
+            .flatMap(Optional::stream)
             .filter(one -> PodTemplates.versionOf(one).equals(plan.version()))
+            .findFirst()
             .or(() -> fallback.filter(any -> history.state() == VersionState.ROLLED_BACK));
     return new PlannedStage(
         inputs.stage(),

@@ -72,6 +72,20 @@ final class PodTemplates {
   }
 
   /**
+   * The proven template as a new version with other Secret values. Its hash does not depend on the
+   * defaults that the API server has added, so it is the same wherever the template was found.
+   */
+  static PodTemplateSpec renewed(PodTemplateSpec proven, String secretsHash) {
+    var template = JSON.clone(proven);
+    var stamp = new SecretsStamp(secretsHash, SecretsStamp.of(proven).revision() + 1).encoded();
+    var annotations = template.getMetadata().getAnnotations();
+    annotations.put(ReservedPodNames.SECRETS_HASH, stamp);
+    annotations.put(
+        ReservedPodNames.TEMPLATE_HASH, ContentHash.of(versionOf(proven) + "/" + stamp));
+    return template;
+  }
+
+  /**
    * Whether the wanted template would be the proven version if it had the same configuration file.
    * Hashes are compared because the API server adds defaults to a stored template.
    */

@@ -1,17 +1,12 @@
 package io.hamstring.operator.stage.runtime;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.ContentHash;
-import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.stage.VersionState;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -40,12 +35,6 @@ record RolloutConfigMap(Map<String, String> entries) {
   /** Entry of earlier releases: the version for whose rollout there was no room. */
   private static final String STOP_FIRST = "stop-first";
 
-  private static final ObjectMapper JSON =
-      Mappers.acrossReleases()
-          .defaultPropertyInclusion(
-              JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
-          .build();
-
   /**
    * The entries for a plan. Those of a stage at rest have only its version and its failure rate.
    *
@@ -55,11 +44,7 @@ record RolloutConfigMap(Map<String, String> entries) {
     var entries = new TreeMap<>(plan.forWorkers().entries());
     var history = plan.history();
     if (!history.equals(RolloutHistory.proven(history.proven()))) {
-      try {
-        entries.put(HISTORY, JSON.writeValueAsString(history));
-      } catch (JsonProcessingException impossible) {
-        throw new UncheckedIOException("these values can always be written", impossible);
-      }
+      entries.put(HISTORY, HistoryJson.write(history));
     }
     Optional.ofNullable(history.predecessor())
         .ifPresent(name -> entries.put(WorkerPodCache.PREDECESSOR, name));
@@ -87,14 +72,7 @@ record RolloutConfigMap(Map<String, String> entries) {
   }
 
   private Optional<RolloutHistory> written() {
-    if (!entries.containsKey(HISTORY)) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.ofNullable(JSON.readValue(entries.get(HISTORY), RolloutHistory.class));
-    } catch (JsonProcessingException notOurs) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(entries.get(HISTORY)).flatMap(HistoryJson::read);
   }
 
   /**

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.hamstring.operator.stage.RecordFailures;
 import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.VersionState;
 import java.io.IOException;
@@ -30,10 +32,21 @@ class ReleasedFinalFailureTest {
     var failures = memory.trial().recordFailures();
     assertThat(failures.isFinal()).isTrue();
     assertThat(failures.confirmed()).isEqualTo(2);
+    assertThat(failures.verdict()).isEqualTo(RecordFailures.Verdict.CONFIRMED);
     assertThat(failures.offsets()).containsExactly(entry("in-0", 12L));
     assertThat(memory.failures())
         .extracting(RolloutHistory.Failure::reason)
         .containsExactly("the new worker p-a-new fails at offset 12 of in-0: HTTP 500");
+  }
+
+  @Test
+  void theHistoryIsWrittenWithAllTheFieldsThatTheReleaseReads() throws IOException {
+    var stored = configMap().entries().get("memory");
+
+    var written = YAML.readTree(HistoryJson.write(HistoryJson.read(stored).orElseThrow()));
+
+    ((ObjectNode) written.at("/trial/recordFailures")).remove("verdict");
+    assertThat(written).isEqualTo(YAML.readTree(stored));
   }
 
   private RolloutConfigMap configMap() throws IOException {

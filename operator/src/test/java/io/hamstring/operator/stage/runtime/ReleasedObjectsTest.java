@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.spec.SecretContent;
@@ -92,7 +93,7 @@ class ReleasedObjectsTest {
     assertThat(memory.proven()).isEqualTo(proven);
     assertThat(memory.trial().version()).isEqualTo(failed);
     assertThat(memory.hasOutdatedProof()).isFalse();
-    assertThat(memory.recordsPerFailure()).as("an unknown rate").isNull();
+    assertThat(memory.tolerance()).isEqualTo(new Tolerance.Unknown());
     assertThat(memory.outputs()).as("an unknown share of outputs").isNull();
     assertThat(memory.failures())
         .containsExactly(

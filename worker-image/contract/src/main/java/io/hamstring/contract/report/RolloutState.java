@@ -9,6 +9,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What the workers of a stage must know during a rollout. The operator keeps it in a ConfigMap that
@@ -34,17 +37,22 @@ public record RolloutState(
   private static final String TRIAL_SECONDS = "trial-seconds";
   private static final String RETRIAL = "retrial";
   private static final String ON_POISON_ONLY = "on-poison-only";
+  private static final String JUDGED = "judged";
+  private static final String EXCUSED = "excused";
+
+  private static final Pattern RECORD_ID = Pattern.compile("(.+)@(-?[0-9]{1,18})");
 
   /**
    * What is normal for the proven version, and therefore says nothing against a new one.
    *
    * @param blocked records at which its workers are blocked, as {@link #recordId}
-   * @param recordsPerFailure it gives up one of so many records; 0 if it gives up none
+   * @param tolerance for records that fail on the new version
    * @param batchTime how long its slow batches take
    */
-  public record Baseline(SortedSet<String> blocked, long recordsPerFailure, Duration batchTime) {
+  public record Baseline(SortedSet<String> blocked, Tolerance tolerance, Duration batchTime) {
 
-    public static final Baseline NONE = new Baseline(new TreeSet<>(), 0, Duration.ZERO);
+    public static final Baseline NONE =
+        new Baseline(new TreeSet<>(), new Tolerance.None(), Duration.ZERO);
 
     public Baseline {
       blocked = Collections.unmodifiableSortedSet(new TreeSet<>(blocked));
@@ -73,7 +81,7 @@ public record RolloutState(
         entries.apply(ALONE).strip(),
         new Baseline(
             new TreeSet<>(entries.apply(BLOCKED).lines().toList()),
-            number(entries.apply(RECORDS_PER_FAILURE)),
+            Tolerance.ofRecordsPerFailure(number(entries.apply(RECORDS_PER_FAILURE))),
             Duration.ofSeconds(number(entries.apply(BATCH_SECONDS)))),
         new TrialPolicy(
             Duration.ofSeconds(
@@ -81,7 +89,17 @@ public record RolloutState(
                     TrialPolicy.DEFAULT_DURATION.toSeconds(),
                     number(entries.apply(TRIAL_SECONDS)))),
             entries.apply(RETRIAL).strip(),
-            entries.apply(ON_POISON_ONLY).strip()));
+            entries.apply(ON_POISON_ONLY).strip(),
+            entries.apply(JUDGED).strip(),
+            offsets(entries.apply(EXCUSED))));
+  }
+
+  private static Map<String, Long> offsets(String entry) {
+    return entry
+        .lines()
+        .map(RECORD_ID::matcher)
+        .filter(Matcher::matches)
+        .collect(Collectors.toMap(id -> id.group(1), id -> Long.valueOf(id.group(2)), Math::max));
   }
 
   private static long number(String entry) {
@@ -92,19 +110,28 @@ public record RolloutState(
     return number == 0 ? "" : Long.toString(number);
   }
 
+  private static String entry(Map<String, Long> offsets) {
+    return offsets.entrySet().stream()
+        .map(one -> one.getKey() + "@" + one.getValue())
+        .sorted()
+        .collect(Collectors.joining("\n"));
+  }
+
   /** The entries of the ConfigMap. */
   public Map<String, String> entries() {
     var entries = new TreeMap<String, String>();
     entries.put(FAILED, failed);
     entries.put(ALONE, alone);
     entries.put(BLOCKED, String.join("\n", baseline.blocked()));
-    entries.put(RECORDS_PER_FAILURE, entry(baseline.recordsPerFailure()));
+    entries.put(RECORDS_PER_FAILURE, entry(baseline.tolerance().recordsPerFailure()));
     entries.put(BATCH_SECONDS, entry(baseline.batchTime().toSeconds()));
     if (!policy.duration().equals(TrialPolicy.DEFAULT_DURATION)) {
       entries.put(TRIAL_SECONDS, entry(policy.duration().toSeconds()));
     }
     entries.put(RETRIAL, policy.retrial());
     entries.put(ON_POISON_ONLY, policy.onPoisonOnly());
+    entries.put(JUDGED, policy.judged());
+    entries.put(EXCUSED, entry(policy.excused()));
     entries.values().removeIf(String::isEmpty);
     entries.put(ACCEPTED, accepted);
     return entries;

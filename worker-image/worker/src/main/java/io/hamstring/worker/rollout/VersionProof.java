@@ -3,7 +3,6 @@ package io.hamstring.worker.rollout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
-import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -36,9 +35,6 @@ final class VersionProof {
   /** How long records may wait for a commit, unless slow batches are normal. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
-  /** By chance, a version may seem to fail this many times as often as the proven one. */
-  private static final int FAILURE_TOLERANCE = 10;
-
   /** If a worker meets these with records, they are more likely its own than the cluster's. */
   private static final Set<FailureKind> OWN_FAILURES =
       Set.of(
@@ -47,8 +43,12 @@ final class VersionProof {
           FailureKind.TOPIC_MISSING,
           FailureKind.PROCESSOR_UNAVAILABLE);
 
-  /** How long the records of a partition have waited for the commit that follows this offset. */
-  private record Wait(long committed, Duration time) {}
+  /**
+   * The records of a partition that wait for the commit that follows this offset.
+   *
+   * @param time how long they have waited, without recoveries and restores
+   */
+  private record Wait(long committed, Duration since, Duration time) {}
 
   /** A failed attempt. The record is empty if the cause is not a record, as in an outage. */
   record Failure(String detail, Optional<FailedRecord> record) {
@@ -136,7 +136,10 @@ final class VersionProof {
     var tolerated = toleratedFailures(busy, criteria);
     var judged = busy.stream().filter(partition -> !tolerated.contains(partition)).toList();
     if (report.recovery() == null && !isRestoring(report)) {
-      countWaits(judged, elapsed);
+      if (hasLostLongWait(report, now)) {
+        restartPeriod();
+      }
+      countWaits(judged, elapsed, now);
     }
 
     var trouble = troubleIn(report, judged);
@@ -157,9 +160,10 @@ final class VersionProof {
     isProven =
         periodEnd != null
             && report.recovery() == null
-            && longestWait().compareTo(now.minus(periodEnd)) <= 0;
+            && waits.values().stream().allMatch(wait -> wait.since().compareTo(periodEnd) >= 0);
     var limit =
-        Collections.max(List.of(maxWait(report, criteria.baseline()), criteria.minCommitTimeout()));
+        Collections.max(
+            List.of(maxWait(report, criteria.batchTime()), criteria.minCommitTimeout()));
     return longestWait().compareTo(limit) < 0
         ? Optional.empty()
         : Optional.of(Failure.timeout(limit, stuckRecord(judged)));
@@ -192,10 +196,7 @@ final class VersionProof {
     var longest = longestWait();
     return judged.stream()
         .filter(one -> one.inWork() > 0 && one.waiting() == null)
-        .filter(
-            one ->
-                new Wait(one.committed(), longest)
-                    .equals(waits.get(new Partition(one.topic(), one.partition()))))
+        .filter(one -> waitIn(one).map(Wait::time).equals(Optional.of(longest)))
         .map(FailedRecord::nextIn)
         .findFirst();
   }
@@ -240,26 +241,44 @@ final class VersionProof {
   private List<PartitionReport> toleratedFailures(
       List<PartitionReport> busy, TrialCriteria criteria) {
     var blocked = busy.stream().filter(one -> RolloutState.recordId(one).isPresent()).toList();
-    long normal = criteria.baseline().recordsPerFailure();
+
     var canProduceOutput = outputs > 0 || criteria.runsProvenCode();
-    return normal > 0
-            && canProduceOutput
-            && goodRecords * FAILURE_TOLERANCE > blocked.size() * normal
+    return canProduceOutput && criteria.tolerance().allows(blocked.size(), goodRecords)
         ? blocked
         : List.of();
   }
 
-  private void countWaits(List<PartitionReport> busy, Duration elapsed) {
-    var before = Map.copyOf(waits);
-    waits.clear();
+  /** The wait of this partition, unless it has committed since. */
+  private Optional<Wait> waitIn(PartitionReport partition) {
+    return Optional.ofNullable(waits.get(partitionOf(partition)))
+        .filter(wait -> wait.committed() == partition.committed());
+  }
+
+  private static Partition partitionOf(PartitionReport report) {
+    return new Partition(report.topic(), report.partition());
+  }
+
+  /** Whether a rebalance or a recovery has taken away records on which the version may hang. */
+  private boolean hasLostLongWait(WorkerReport report, Duration now) {
+    var lost = new HashMap<>(waits);
+    report.partitions().stream()
+        .filter(one -> hasRecords(one) || waitIn(one).isEmpty())
+        .forEach(one -> lost.remove(partitionOf(one)));
+    return lost.values().stream()
+        .anyMatch(wait -> now.minus(wait.since()).compareTo(MAX_TROUBLE) >= 0);
+  }
+
+  private void countWaits(List<PartitionReport> busy, Duration elapsed, Duration now) {
+    var current = new HashMap<Partition, Wait>();
     for (var one : busy) {
-      var partition = new Partition(one.topic(), one.partition());
-      var earlier = before.get(partition);
-      var isSame = earlier != null && earlier.committed() == one.committed();
-      waits.put(
-          partition,
-          new Wait(one.committed(), isSame ? earlier.time().plus(elapsed) : Duration.ZERO));
+      current.put(
+          partitionOf(one),
+          waitIn(one)
+              .map(wait -> new Wait(wait.committed(), wait.since(), wait.time().plus(elapsed)))
+              .orElseGet(() -> new Wait(one.committed(), now, Duration.ZERO)));
     }
+    waits.clear();
+    waits.putAll(current);
   }
 
   private Duration longestWait() {
@@ -267,10 +286,9 @@ final class VersionProof {
   }
 
   /** Partitions take turns, so each may wait for one batch of every other. */
-  private Duration maxWait(WorkerReport report, Baseline baseline) {
+  private Duration maxWait(WorkerReport report, Duration provenBatch) {
     var ownBatch = report.latencies() == null ? Duration.ZERO : report.latencies().batchP99();
-    var slowest =
-        Collections.max(List.of(baseline.batchTime(), ownBatch.multipliedBy(waits.size())));
+    var slowest = Collections.max(List.of(provenBatch, ownBatch.multipliedBy(waits.size())));
     return Collections.max(List.of(MAX_WAIT, slowest.multipliedBy(2))).plus(batchTimeout);
   }
 

@@ -147,7 +147,7 @@ public final class VersionTrial {
   }
 
   private void attempt(WorkerReport report, RolloutState rollout, boolean isAlone, Duration now) {
-    var criteria = TrialCriteria.of(version, rollout, failedRecord != null);
+    var criteria = TrialCriteria.of(version, rollout, Optional.ofNullable(failedRecord));
     knownBad.update(report, rollout.baseline().blocked(), criteria.runsProvenCode());
     var failure = proof.update(report, criteria, knownBad, now);
     checkJoin(report, now);

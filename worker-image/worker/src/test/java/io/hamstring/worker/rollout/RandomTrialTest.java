@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -20,7 +21,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Runs trials of versions that fail on some records, with random throughput and durations. */
+/** Runs trials of versions that fail on some records, with random throughput and terms. */
 class RandomTrialTest {
 
   private static final Partition INPUT = new Partition("in", 0);
@@ -46,6 +47,7 @@ class RandomTrialTest {
     private final int duration;
     private final boolean filters;
     private final boolean startsBlocked;
+    private final Tolerance tolerance;
 
     private WorkerRole role = WorkerRole.ACTIVE;
     private boolean hasFailed;
@@ -65,6 +67,7 @@ class RandomTrialTest {
       startsBlocked = random.nextBoolean();
       var failsEarly = failsOneIn < Integer.MAX_VALUE && random.nextBoolean();
       offset = startsBlocked ? 0 : failsEarly ? failsOneIn : 1;
+      tolerance = Tolerance.ofRecordsPerFailure(List.of(0, 100, 10_000).get(random.nextInt(3)));
     }
 
     void run() {
@@ -74,8 +77,8 @@ class RandomTrialTest {
               "old",
               "",
               "",
-              new Baseline(blocked, 0, Duration.ZERO),
-              new TrialPolicy(Duration.ofSeconds(duration), "", ""));
+              new Baseline(blocked, tolerance, Duration.ZERO),
+              new TrialPolicy(Duration.ofSeconds(duration), "", "", "new", Map.of()));
       for (int second = 0; second < 900 && !trial.isPassed(); second++) {
         var partitions = process().stream().toArray(PartitionReport[]::new);
         var counters =
@@ -85,18 +88,25 @@ class RandomTrialTest {
             TrialReports.of(second, role, null, counters, partitions),
             rollout,
             Duration.ofSeconds(second));
-        assertThat(blockedSeconds).as("%s: time until the handback", name).isLessThanOrEqualTo(7);
+        if (!mayTolerate()) {
+          assertThat(blockedSeconds).as("%s: time until the handback", name).isLessThanOrEqualTo(7);
+        }
       }
-      if (trial.isPassed()) {
+      if (!trial.isPassed()) {
+        assertThat(failsOneIn)
+            .as("%s: a healthy version passes", name)
+            .isLessThan(Integer.MAX_VALUE);
+      } else if (!mayTolerate()) {
         // The second in which the last record was discarded can count towards the period.
         assertThat(cleanSeconds + 1)
             .as("%s: time without failures", name)
             .isGreaterThanOrEqualTo(hasFailed ? 300 : Math.max(duration, filters ? 30 : 0));
-      } else {
-        assertThat(failsOneIn)
-            .as("%s: a healthy version passes", name)
-            .isLessThan(Integer.MAX_VALUE);
       }
+    }
+
+    /** No failure is ever excused, so only the first attempt has a tolerance. */
+    private boolean mayTolerate() {
+      return !hasFailed && !filters && tolerance.allows(1, good);
     }
 
     private Optional<PartitionReport> process() {

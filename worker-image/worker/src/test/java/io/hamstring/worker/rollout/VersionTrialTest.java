@@ -7,6 +7,7 @@ import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WaitCause;
@@ -94,6 +95,36 @@ class VersionTrialTest implements VersionTrial.Worker {
 
     assertThat(trial.isPassed()).isFalse();
     assertThat(role).isEqualTo(WorkerRole.STANDBY);
+  }
+
+  @Test
+  void hangIsNoProofAfterItsPartitionWasTakenAway() {
+    process(1, 1);
+    run(20, HANGING);
+    run(60);
+
+    assertThat(trial.isPassed()).isFalse();
+  }
+
+  @Test
+  void hangIsNoProofAfterAnOutageOfKafka() {
+    process(1, 1);
+    run(2, HANGING);
+    recovery = recovery(FailureKind.TRANSPORT_LOST, "no broker");
+    run(60);
+    recovery = null;
+    run(5, HANGING);
+
+    assertThat(trial.isPassed()).isFalse();
+  }
+
+  @Test
+  void rebalanceDoesNotExtendTheTrialOfAWorkerThatCommits() {
+    process(5, 1);
+    run(1);
+    process(5, 1);
+
+    assertThat(trial.isPassed()).isTrue();
   }
 
   @Test
@@ -231,7 +262,11 @@ class VersionTrialTest implements VersionTrial.Worker {
     assertThat(failure()).isPresent();
 
     rollout =
-        new RolloutState("old", "new", "new", new Baseline(new TreeSet<>(), 100, Duration.ZERO));
+        new RolloutState(
+            "old",
+            "new",
+            "new",
+            new Baseline(new TreeSet<>(), new Tolerance.Assumed(), Duration.ZERO));
     run(10, BLOCKED);
     assertThat(trial.isPassed()).isFalse();
 
@@ -414,13 +449,65 @@ class VersionTrialTest implements VersionTrial.Worker {
   }
 
   @Test
-  void retrialIsShortIfBadRecordsAreNormal() {
+  void retrialThatNobodyJudgesIsShortIfBadRecordsAreNormal() {
     rollout = withBaseline(Set.of(), 100, Duration.ZERO);
     run(6, BLOCKED);
     run(40);
     process(11, 1);
 
     assertThat(trial.isPassed()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "in-0@4, false", "in-1@5, false", "damaged, false", "in-0@5, true"})
+  void judgedRetrialIsShortOnlyIfTheFailureIsExcused(String excused, boolean isShort) {
+    judge("");
+    run(6, BLOCKED);
+    judge(excused);
+    run(40);
+    process(11, 1);
+
+    assertThat(trial.isPassed()).isEqualTo(isShort);
+  }
+
+  @Test
+  void judgedRetrialToleratesNothingAfterManyGoodRecords() {
+    judge("");
+    run(6, BLOCKED);
+    run(40);
+    process(200, 1);
+    run(6, BLOCKED);
+
+    assertThat(role).isEqualTo(WorkerRole.STANDBY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"old, false", "new.outdated, true"})
+  void whileALaterVersionIsJudgedOnlyTheProvenOneGetsAShortRetrial(
+      String accepted, boolean isShort) {
+    var entries =
+        Map.of(
+            "accepted",
+            accepted,
+            "records-per-failure",
+            "100",
+            "judged",
+            "later",
+            "excused",
+            "in-0@5");
+    rollout = RolloutState.read(entry -> entries.getOrDefault(entry, ""));
+    run(6, BLOCKED);
+    run(40);
+    process(11, 1);
+
+    assertThat(trial.isPassed()).isEqualTo(isShort);
+  }
+
+  private void judge(String excused) {
+    var entries =
+        Map.of(
+            "accepted", "old", "records-per-failure", "100", "judged", "new", "excused", excused);
+    rollout = RolloutState.read(entry -> entries.getOrDefault(entry, ""));
   }
 
   @Test
@@ -457,7 +544,13 @@ class VersionTrialTest implements VersionTrial.Worker {
       Set<String> blocked, long recordsPerFailure, Duration batchTime) {
     var state =
         new RolloutState(
-            "old", "", "", new Baseline(new TreeSet<>(blocked), recordsPerFailure, batchTime));
+            "old",
+            "",
+            "",
+            new Baseline(
+                new TreeSet<>(blocked),
+                Tolerance.ofRecordsPerFailure(recordsPerFailure),
+                batchTime));
     return RolloutState.read(entry -> state.entries().getOrDefault(entry, ""));
   }
 

@@ -1,0 +1,105 @@
+package io.hamstring.operator.stage;
+
+import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.Tolerance;
+import io.hamstring.contract.report.TrialPolicy;
+import io.hamstring.operator.stage.RecordFailures.Verdict;
+import io.hamstring.operator.stage.RolloutHistory.Trial;
+import io.hamstring.operator.telemetry.LiveStage;
+import io.hamstring.operator.telemetry.StagePod;
+import java.util.Map;
+
+/**
+ * Decides the terms of a canary trial, which the workers read from the rollout ConfigMap.
+ *
+ * <p>The proven version's failure rate decides only how many failures an ordinary trial tolerates.
+ * After a failure on a record, the {@linkplain Verdict verdict} decides: unless the failure is
+ * excused, the retrial has no tolerance, and workers run such a retrial for five minutes.
+ */
+record TrialTerms(PlanningContext context, Trial trial) {
+
+  static RolloutState forWorkers(PlanningContext context) {
+    var history = context.history();
+    return history.trial() == null
+        ? RolloutState.accepting(history.proven())
+        : new TrialTerms(context, history.trial()).rolloutState();
+  }
+
+  private RolloutState rolloutState() {
+    var proven = context.history().proven();
+    var failures = trial.recordFailures();
+    return new RolloutState(
+        trial.isOutdated() ? RolloutState.outdated(proven) : proven,
+        versionIf(context.hasFailedOnRecords() || context.hasSpecFailed()),
+        versionIf(isAlone()),
+        new Baseline(trial.baseline().blocked(), tolerance(), trial.baseline().batchTime()),
+        new TrialPolicy(
+            context.request().trialDuration(),
+            versionIf(failures.requiresRetrial()),
+            versionIf(isOnPoisonOnly()),
+            versionIf(isJudged()),
+            failures.verdict() == Verdict.EXCUSED ? failures.offsets() : Map.of()));
+  }
+
+  private String versionIf(boolean applies) {
+    return applies ? trial.version() : "";
+  }
+
+  private Tolerance tolerance() {
+    var failures = trial.recordFailures();
+    if (unblocksProvenCode()) {
+      return new Tolerance.ProvenCode();
+    }
+    if (isJudged() && failures.requiresRetrial() && failures.verdict() != Verdict.EXCUSED) {
+      return new Tolerance.None();
+    }
+    if (trial.baseline().tolerance() instanceof Tolerance.Measured recent) {
+      return recent;
+    }
+    // One bad record must not fail a lone version if that would stop the stage, or may be normal.
+    var remembered = context.history().tolerance();
+    var mayHaveBadRecords =
+        remembered instanceof Tolerance.Unknown
+            && context.live().fallback().filter(LiveStage.Fallback::canGiveUpRecords).isPresent();
+    return isAlone() && (mayHaveBadRecords || context.obstacle().isPresent())
+        ? new Tolerance.Assumed()
+        : remembered;
+  }
+
+  /** Whether verdicts decide the retrial. Waiting for one that cannot come would strand a fix. */
+  private boolean isJudged() {
+    var hasFailedOnValidRecords = trial.recordFailures().confirmed() > 0 || context.hasSpecFailed();
+    return !unblocksProvenCode() && (hasFailedOnValidRecords || canProvenWorkersJudge());
+  }
+
+  private boolean canProvenWorkersJudge() {
+    var failures = trial.recordFailures();
+    var areStuck =
+        !failures.pending().isEmpty()
+            && context.hasLasted(failures.provenFailingSince(), context.limits().broken());
+    return new WorkerEvidence(context.live(), context.history().proven()).hasTrustedPod()
+        && !isAlone()
+        && !context.isProvenBroken()
+        && !areStuck;
+  }
+
+  /** A blocked version can show neither its failure rate nor whether a later record is valid. */
+  private boolean unblocksProvenCode() {
+    return isOnPoisonOnly() && !trial.baseline().blocked().isEmpty();
+  }
+
+  private boolean isOnPoisonOnly() {
+    return context.live().fallback().filter(LiveStage.Fallback::differsOnlyInOnPoison).isPresent();
+  }
+
+  /** Whether the version on trial has nobody to leave its partitions to. */
+  private boolean isAlone() {
+    var others = context.live().podsOtherThan(trial.version());
+    if (context.history().state() == VersionState.ROLLED_BACK) {
+      return context.returnsBesideWorkers() && others.noneMatch(StagePod::isReady);
+    }
+    return context.target().equals(trial.version())
+        && others.allMatch(pod -> context.isProvenBroken() && !pod.isReady());
+  }
+}

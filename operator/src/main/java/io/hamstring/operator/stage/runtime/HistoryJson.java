@@ -1,0 +1,99 @@
+package io.hamstring.operator.stage.runtime;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.hamstring.contract.report.Tolerance;
+import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.stage.RolloutHistory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/**
+ * The stored form of a {@link RolloutHistory}. A tolerance is the number {@code recordsPerFailure},
+ * which is absent if it is unknown.
+ */
+public final class HistoryJson {
+
+  private static final ObjectMapper JSON =
+      Mappers.acrossReleases()
+          .defaultPropertyInclusion(
+              JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+          .withConfigOverride(
+              Tolerance.class,
+              type ->
+                  type.setIncludeAsProperty(
+                      JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, null)))
+          .propertyNamingStrategy(new StoredNames())
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(Tolerance.class, new ToleranceWriter())
+                  .addDeserializer(Tolerance.class, new ToleranceReader()))
+          .build();
+
+  private HistoryJson() {}
+
+  public static String write(RolloutHistory history) {
+    try {
+      return JSON.writeValueAsString(history);
+    } catch (JsonProcessingException impossible) {
+      throw new UncheckedIOException("these values can always be written", impossible);
+    }
+  }
+
+  /** Empty if the text is damaged. */
+  public static Optional<RolloutHistory> read(String text) {
+    try {
+      return Optional.ofNullable(JSON.readValue(text, RolloutHistory.class));
+    } catch (JsonProcessingException notOurs) {
+      return Optional.empty();
+    }
+  }
+
+  private static final class StoredNames extends PropertyNamingStrategies.NamingBase {
+
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public String translate(String name) {
+      return name.equals("tolerance") ? "recordsPerFailure" : name;
+    }
+  }
+
+  private static final class ToleranceWriter extends JsonSerializer<Tolerance> {
+
+    @Override
+    public boolean isEmpty(SerializerProvider provider, Tolerance value) {
+      return value instanceof Tolerance.Unknown;
+    }
+
+    @Override
+    public void serialize(Tolerance value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      json.writeNumber(value.recordsPerFailure());
+    }
+  }
+
+  private static final class ToleranceReader extends JsonDeserializer<Tolerance> {
+
+    @Override
+    public Tolerance deserialize(JsonParser json, DeserializationContext context)
+        throws IOException {
+      return Tolerance.ofRecordsPerFailure(json.getLongValue());
+    }
+
+    @Override
+    public Tolerance getNullValue(DeserializationContext context) {
+      return new Tolerance.Unknown();
+    }
+  }
+}
