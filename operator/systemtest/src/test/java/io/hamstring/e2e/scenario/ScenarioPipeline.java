@@ -174,6 +174,15 @@ record ScenarioPipeline(LocalCluster cluster, Admin admin, String name) {
         .toList();
   }
 
+  /** The IDs of the group members that have a partition. Each contains the name of its pod. */
+  List<String> partitionOwners() {
+    var description = admin.describeConsumerGroups(List.of(group())).describedGroups().get(group());
+    return description.toCompletionStage().toCompletableFuture().join().members().stream()
+        .filter(member -> !member.assignment().topicPartitions().isEmpty())
+        .map(member -> member.groupInstanceId().orElse(member.clientId()))
+        .toList();
+  }
+
   private Optional<PipelineCondition> condition(String type) {
     return Optional.ofNullable(pipeline()).map(HamstringPipeline::getStatus).stream()
         .flatMap(status -> status.conditions.stream())
