@@ -45,7 +45,9 @@ final class HistoryUpdate {
     var context = before.with(withUsualWork(withProof(before), before.live()));
     context = context.with(context.history().withFailedSpec(FailedSpec.update(context)));
     var trial = context.history().trial();
-    var isTried = trial != null && trial.version().equals(context.wanted());
+    // Another worker of a version that has just been proven may still report a failure.
+    var isTried =
+        trial != null && trial.version().equals(context.wanted()) && !context.isWantedProven();
     if (isTried) {
       context = context.with(withTrial(context));
     }

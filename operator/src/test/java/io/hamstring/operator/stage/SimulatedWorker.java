@@ -127,8 +127,9 @@ final class SimulatedWorker implements VersionTrial.Worker {
     isRetrying = false;
     partitions.clear();
     var owned = input.ownedBy(this);
-    var busy = owned.stream().filter(Log::hasRecords).findFirst();
-    if (Collections.disjoint(owned, hangsIn)) {
+    var withRecords = owned.stream().filter(Log::hasRecords).toList();
+    var busy = withRecords.stream().findFirst();
+    if (Collections.disjoint(withRecords, hangsIn)) {
       busy.ifPresent(hangsIn::add);
     }
     if (behaviour == Behaviour.SOMETIMES_THROWING) {
