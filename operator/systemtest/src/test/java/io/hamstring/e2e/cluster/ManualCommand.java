@@ -30,7 +30,7 @@ final class ManualCommand {
         .filter(block -> block.contains(text))
         .findFirst()
         .orElseThrow(() -> new AssertionError(page + " has no command with " + text))
-        .replaceAll("minimal|polyglot", pipeline.name())
+        .replaceAll("minimal|payments|polyglot", pipeline.name())
         .replaceAll("alerter|odd-names", "work")
         .replace("detections", pipeline.name() + "-in");
   }
