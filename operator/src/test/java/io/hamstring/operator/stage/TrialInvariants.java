@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks the outcomes of trials against what really happened in a simulated stage. */
 final class TrialInvariants {
@@ -19,6 +21,7 @@ final class TrialInvariants {
   /** The versions of the spec since its final failure. An edit ends the series. */
   private final Set<String> versionsOfFailedSpec = new HashSet<>();
 
+  private List<SimulatedPod> earlierPods = List.of();
   private String finallyFailed;
   private int faults;
   private int observedFaults;
@@ -49,7 +52,10 @@ final class TrialInvariants {
       noteObservedFault();
       checkFinalFailure();
     }
-    for (var pod : stage.pods()) {
+    // A pod can pass its trial in the step in which it is deleted.
+    var pods = Stream.concat(earlierPods.stream(), stage.pods().stream()).distinct().toList();
+    earlierPods = stage.pods();
+    for (var pod : pods) {
       if (pod.isRunning() && Behaviour.of(pod.version()) == Behaviour.SOMETIMES_THROWING) {
         checkRetrial(pod, pod.worker().orElseThrow());
       }
