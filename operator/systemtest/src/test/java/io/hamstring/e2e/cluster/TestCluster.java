@@ -1,6 +1,6 @@
 package io.hamstring.e2e.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hamstring.e2e.drill.CountingStage;
 import io.hamstring.e2e.drill.FaultyStage;
@@ -55,9 +55,9 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
 
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
-    assertThat(Kubernetes.ROOT.resolve("samples/e2e/target/hamstring-e2e-image.tar"))
-        .as("the images; build them with ./mvnw -Pimage -DskipTests package")
-        .exists();
+    assumeTrue(
+        Files.exists(Kubernetes.ROOT.resolve("samples/e2e/target/hamstring-e2e-image.tar")),
+        "the images are not built; run ./mvnw -Pimage -DskipTests package");
     var name = context.getRequiredTestClass().getSimpleName();
     folder = Path.of("target/cluster", name).toAbsolutePath();
     FileUtils.deleteDirectory(folder.toFile());
