@@ -116,6 +116,10 @@ public final class FrozenWorkerDetector {
     var offsets = new HashMap<>(progress.offsets());
     // During a rebalance, a classic group lists its members without their partitions.
     offsets.keySet().removeIf(partition -> !assigned.isEmpty() && !assigned.contains(partition));
+    if (isStale(snapshot, offsets)) {
+      suspicion.onInconclusiveCheck();
+      return Optional.empty();
+    }
     suspicion.onCheck(
         offsets, withWaitingRecords(snapshot, suspicion.pod(), offsets), snapshot.at());
     if (suspicion.hasCommitted()) {
@@ -137,6 +141,12 @@ public final class FrozenWorkerDetector {
           patience.onFenced(fenced.pod());
         });
     return worker;
+  }
+
+  /** A former coordinator misses the commits that the latest poll has verified. */
+  private static boolean isStale(StageSnapshot snapshot, Map<Partition, Offsets> offsets) {
+    return offsets.entrySet().stream()
+        .anyMatch(one -> one.getValue().committed() < snapshot.committedIn(one.getKey()));
   }
 
   /** The worker was not fenced after all. If it is still frozen, the next check finds it again. */

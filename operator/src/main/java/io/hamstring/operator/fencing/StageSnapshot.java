@@ -150,6 +150,12 @@ public record StageSnapshot(
     return offsets == null ? 0 : offsets.logStart().toOptional().orElse(0);
   }
 
+  /** The committed offset; -1 if there is none, or it is unknown. */
+  long committedIn(Partition partition) {
+    var offsets = observation.partitions().get(partition);
+    return offsets == null ? -1 : offsets.committed().toOptional().orElse(-1);
+  }
+
   String instanceId(String pod, long restart) {
     return new GroupInstanceId(stage.key().pipeline().namespace(), pod, restart).toString();
   }

@@ -17,12 +17,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class FrozenWorkerDetectorTest {
 
   private final FrozenWorkerDetector detector = new FrozenWorkerDetector();
   private final List<Suspicion> suspicions = new ArrayList<>();
+
+  /** The snapshot from which the checks get their offsets, for the latest poll. */
+  private UnaryOperator<StageSnapshot> coordinator = UnaryOperator.identity();
 
   /** Polls and checks once a second, and returns the fenced workers with the time. */
   private List<String> watch(long from, long to, LongFunction<StageSnapshots> fleet) {
@@ -44,7 +48,8 @@ class FrozenWorkerDetectorTest {
         detector.onAnswer(suspicion.pod());
       } else if (now.observation().group().isKnown()
           && witnesses.anyMatch(suspicion::isSupportedBy)) {
-        var progress = StageSnapshots.progressIn(now, now.partitionsOf(suspicion.pod()));
+        var progress =
+            StageSnapshots.progressIn(coordinator.apply(now), now.partitionsOf(suspicion.pod()));
         detector.onCheck(now, suspicion, progress).ifPresent(fenced::add);
       } else {
         detector.onInconclusiveCheck(now, suspicion);
@@ -86,6 +91,21 @@ class FrozenWorkerDetectorTest {
   @Test
   void workerThatIsCutOffOnlyFromTheOperatorIsLeftAlone() {
     assertThat(watch(1, 900, s -> oneFrozen(s).committed(0, s / 2))).isEmpty();
+  }
+
+  @Test
+  void staleCoordinatorIsNoWitnessAgainstAWorkerThatCommits() {
+    var atTheCut = oneFrozen(0).committed(0, 1).build();
+    coordinator = now -> atTheCut;
+
+    assertThat(watch(1, 100, s -> oneFrozen(s).committed(0, 1 + s))).isEmpty();
+  }
+
+  @Test
+  void workerThatFreezesAfterItsOffsetWentBackIsFenced() {
+    watch(1, 4, s -> bothHealthy(s).committed(0, 50));
+
+    assertThat(watch(5, 30, s -> oneFrozen(s).committed(0, 2))).containsExactly("9 dns-0 FROZEN");
   }
 
   @Test
