@@ -2,14 +2,15 @@ package io.hamstring.operator.kafka;
 
 import io.hamstring.contract.settings.ConnectTimeouts;
 import io.hamstring.operator.kafka.internals.AdminClientFactory;
+import io.hamstring.operator.kafka.internals.BrokerRouting;
 import io.hamstring.operator.spec.HostNames;
 import io.hamstring.operator.spec.Pipeline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
 
 /**
  * A Kafka cluster and the operator's credentials for it.
@@ -65,18 +66,31 @@ public record KafkaCluster(
     return createClient(clientId, NamespaceHostResolver.of(namespace), guard);
   }
 
+  /** Creates a client whose responses {@code staleGuard} can check. */
+  public Admin createClient(String clientId, ResponseSizeGuard guard, StaleBrokerGuard staleGuard) {
+    return factory(clientId, NamespaceHostResolver.of(namespace), guard)
+        .create(staleGuard.routing());
+  }
+
   Admin createClient(String clientId, NamespaceHostResolver resolver, ResponseSizeGuard guard) {
-    return new AdminClientFactory(settings(clientId, resolver), resolver, guard::accepts).create();
+    return factory(clientId, resolver, guard).create(new BrokerRouting());
   }
 
   /** Creates a client for a few calls, which also wait for slow logins. */
-  public Admin createPatientClient(String clientId) {
-    return patientFactory(clientId).create();
+  public Admin createPatientClient(String clientId, StaleBrokerGuard staleGuard) {
+    return patientFactory(clientId).create(staleGuard.routing());
   }
 
   /** Like {@link #createPatientClient}, but it uses only this broker's view of the leaders. */
-  public Admin createClientAt(int brokerId, String clientId) {
-    return patientFactory(clientId).create(OptionalInt.of(brokerId));
+  public Admin createClientAt(Node broker, String clientId) {
+    var routing = new BrokerRouting();
+    routing.lookUpAt(broker);
+    return patientFactory(clientId).create(routing);
+  }
+
+  private AdminClientFactory factory(
+      String clientId, NamespaceHostResolver resolver, ResponseSizeGuard guard) {
+    return new AdminClientFactory(settings(clientId, resolver), resolver, guard::accepts);
   }
 
   private AdminClientFactory patientFactory(String clientId) {

@@ -73,6 +73,14 @@ public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed
     return awaitAll(Map.of("", asked)).of("");
   }
 
+  /** The same keys, all with this failure. */
+  public PartialResults<K, V> withAllFailed(Exception failure) {
+    var results = new PartialResults<K, V>(new LinkedHashMap<>(), new LinkedHashMap<>());
+    succeeded.keySet().forEach(key -> results.failed.put(key, failure));
+    failed.keySet().forEach(key -> results.failed.put(key, failure));
+    return results;
+  }
+
   public Optional<V> of(K key) {
     return Optional.ofNullable(succeeded.get(key));
   }

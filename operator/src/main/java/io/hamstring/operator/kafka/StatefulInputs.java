@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -20,9 +21,13 @@ import org.apache.kafka.clients.admin.TopicDescription;
  * state of built-in stages covers only the recent past, so their inputs may grow.
  *
  * @param reportedChangelogs the changelogs of the stages whose workers report state
+ * @param areResponsesCurrent whether no stale broker has responded, which could lack a changelog
  */
 public record StatefulInputs(
-    Admin admin, Set<String> reportedChangelogs, Consumer<TopicWarning> warnings) {
+    Admin admin,
+    Set<String> reportedChangelogs,
+    BooleanSupplier areResponsesCurrent,
+    Consumer<TopicWarning> warnings) {
 
   /** The managed topics, without those that lack partitions and must not get them now. */
   public List<RequiredTopic> topicsToProvision(
@@ -41,6 +46,7 @@ public record StatefulInputs(
     }
     var changelogs =
         PartialResults.awaitAll(admin.describeTopics(inputs.keySet()).topicNameValues());
+    var mayBeStale = !changelogs.failed().isEmpty() && !areResponsesCurrent.getAsBoolean();
     var unchanged = new HashSet<RequiredTopic>();
     inputs.forEach(
         (changelog, input) -> {
@@ -51,8 +57,9 @@ public record StatefulInputs(
             growing.get(input).stream()
                 .map(topic -> TopicWarning.readWithState(topic, partitions))
                 .forEach(warnings);
-          } else if (!AdminErrorClassifier.isMissingTopic(failure.get())
-              && !AdminErrorClassifier.isNotAuthorized(failure.get())) {
+          } else if (mayBeStale
+              || !AdminErrorClassifier.isMissingTopic(failure.get())
+                  && !AdminErrorClassifier.isNotAuthorized(failure.get())) {
             // The next poll asks again.
             unchanged.addAll(growing.get(input));
           }

@@ -9,6 +9,7 @@ import io.hamstring.operator.kafka.PartialResults;
 import io.hamstring.operator.kafka.PartitionIncrease;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.StaleBrokerGuard;
 import io.hamstring.operator.kafka.StatefulInputs;
 import io.hamstring.operator.kafka.TopicProvisioner;
 import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure;
@@ -49,6 +50,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
@@ -72,7 +74,11 @@ final class ClusterPoll {
 
   private static final MaybeUnknownLong NOTHING_COMMITTED = MaybeUnknownLong.of(-1);
 
+  /** A broker that has just failed must not delay the poll for long. */
+  private static final int BROKER_LIST_TIMEOUT_MS = 2000;
+
   private final Admin admin;
+  private final StaleBrokerGuard staleGuard;
   private final Scope scope;
   private final BlockingTransactionFinder transactions;
   private final RetentionPoller retentions;
@@ -102,7 +108,7 @@ final class ClusterPoll {
   }
 
   ClusterPoll(
-      Admin admin,
+      PollClient client,
       Scope scope,
       BlockingTransactionFinder transactions,
       RetentionPoller retentions,
@@ -110,7 +116,8 @@ final class ClusterPoll {
       ClusterCapabilities capabilities,
       ChangelogProvisioner changelogs,
       ChangelogSettingsCheck changelogSettings) {
-    this.admin = admin;
+    this.admin = client.admin();
+    this.staleGuard = client.staleGuard();
     this.scope = scope;
     this.transactions = transactions;
     this.retentions = retentions;
@@ -135,6 +142,7 @@ final class ClusterPoll {
                 Stream.concat(managed.stream().map(RequiredTopic::name), changelogs.names()),
                 stages.stream().flatMap(stage -> stage.topics().stream()))
             .collect(Collectors.toSet());
+    staleGuard.reset();
     // All requests are sent before the first answer is awaited.
     var askedCluster = admin.describeCluster();
     var askedTopics = admin.describeTopics(topicNames).topicNameValues();
@@ -158,23 +166,48 @@ final class ClusterPoll {
         .thenCompose(
             nodes -> {
               if (nodes.failureOf("nodes").isPresent()) {
+                staleGuard.onUnreachable();
                 connectivity =
                     AdminErrorClassifier.connectivityAfter(nodes.failureOf("nodes").get());
                 return CompletableFuture.completedFuture(null);
               }
               var brokers = nodes.succeeded().get("nodes");
               return described
-                  .thenRunAsync(() -> provision(pipelines, claims, brokers.size()), threads)
+                  .thenRunAsync(() -> provision(pipelines, claims, brokers), threads)
                   .thenCompose(done -> groupsRead)
                   .thenCompose(done -> readOffsets(stages, now))
                   .thenCompose(done -> verifyLogEnds(stages, brokers))
+                  .thenCompose(done -> discardStaleOffsets(brokers))
                   .thenCompose(done -> refreshChecks(stages, now))
                   .thenCompose(done -> capabilities.refresh(admin, now));
             });
   }
 
+  private CompletableFuture<Boolean> areResponsesCurrent(Collection<Node> brokers) {
+    var options = new DescribeClusterOptions().timeoutMs(BROKER_LIST_TIMEOUT_MS);
+    return staleGuard
+        .check(brokers, () -> admin.describeCluster(options).nodes())
+        .thenApply(verdict -> verdict == StaleBrokerGuard.Verdict.CURRENT);
+  }
+
+  /** A stale response counts as none, so that no rule takes it for an idle stage or a restore. */
+  private CompletableFuture<Void> discardStaleOffsets(Collection<Node> brokers) {
+    return areResponsesCurrent(brokers).thenAccept(this::discardOffsetsUnless);
+  }
+
+  private void discardOffsetsUnless(boolean areCurrent) {
+    if (!areCurrent) {
+      var unverified = AdminErrorClassifier.timeout(StaleBrokerGuard.NOT_VERIFIED);
+      committed = committed.withAllFailed(unverified);
+      groups = groups.withAllFailed(unverified);
+      logStarts = logStarts.withAllFailed(unverified);
+      lastStableOffsets = lastStableOffsets.withAllFailed(unverified);
+      logEnds = logEnds.withAllFailed(unverified);
+    }
+  }
+
   private void provision(
-      Collection<PipelinePollConfig> pipelines, TopicClaims claims, int brokers) {
+      Collection<PipelinePollConfig> pipelines, TopicClaims claims, Collection<Node> brokers) {
     topics
         .failed()
         .forEach(
@@ -187,20 +220,23 @@ final class ClusterPoll {
                 .flatMap(one -> one.managedTopics().stream())
                 .filter(topic -> topics.of(topic.name()).isEmpty())
                 .toList()
-            : withoutHarmfulGrowth(pipelines, claims);
+            : withoutHarmfulGrowth(pipelines, claims, brokers);
     partitionIncreases =
-        provisioner.provision(provisioned, topics.succeeded(), topicFailures, brokers);
-    changelogs.provision(provisioner, topics.succeeded(), topicFailures, brokers);
+        provisioner.provision(provisioned, topics.succeeded(), topicFailures, brokers.size());
+    changelogs.provision(provisioner, topics.succeeded(), topicFailures, brokers.size());
     createdTopics = provisioner.created();
   }
 
   private List<RequiredTopic> withoutHarmfulGrowth(
-      Collection<PipelinePollConfig> pipelines, TopicClaims claims) {
+      Collection<PipelinePollConfig> pipelines, TopicClaims claims, Collection<Node> brokers) {
     var unclaimed =
         new ClaimedTopics(claims, clusterId, topicWarnings::add)
             .topicsToProvision(pipelines, topics.succeeded());
     return new StatefulInputs(
-            admin, changelogs.names().collect(Collectors.toSet()), topicWarnings::add)
+            admin,
+            changelogs.names().collect(Collectors.toSet()),
+            () -> areResponsesCurrent(brokers).join(),
+            topicWarnings::add)
         .topicsToProvision(unclaimed, pipelines, topics.succeeded());
   }
 

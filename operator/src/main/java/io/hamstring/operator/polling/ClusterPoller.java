@@ -235,7 +235,7 @@ final class ClusterPoller {
       ChangelogProvisioner changelogs) {
     var poll =
         new ClusterPoll(
-            client.admin(),
+            client,
             scope,
             transactions,
             retentions,

@@ -66,7 +66,7 @@ record CurrentLeaderLookup(KafkaCluster cluster, Executor threads)
   private CompletableFuture<Map<TopicPartition, LeaderOffsets>> readAt(
       Node broker, Set<TopicPartition> partitions) {
     return CompletableFuture.supplyAsync(
-            () -> cluster.createClientAt(broker.id(), "hamstring-operator-leaders"), threads)
+            () -> cluster.createClientAt(broker, "hamstring-operator-leaders"), threads)
         .thenCompose(
             admin ->
                 readWith(admin, partitions)

@@ -3,6 +3,7 @@ package io.hamstring.operator.polling;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.ResponseSizeGuard;
+import io.hamstring.operator.kafka.StaleBrokerGuard;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,6 +18,7 @@ final class PollClient {
   private final KafkaCluster cluster;
   private final Executor threads;
   private final ResponseSizeGuard sizeGuard = new ResponseSizeGuard();
+  private final StaleBrokerGuard staleGuard = new StaleBrokerGuard();
   private Admin admin;
   private boolean isClosed;
 
@@ -34,7 +36,7 @@ final class PollClient {
 
   private ClusterConnectivity create() {
     try {
-      var created = cluster.createClient("hamstring-operator", sizeGuard);
+      var created = cluster.createClient("hamstring-operator", sizeGuard, staleGuard);
       if (!keep(created)) {
         created.close(Duration.ZERO);
       }
@@ -52,6 +54,10 @@ final class PollClient {
   /** Null until it is open. */
   synchronized Admin admin() {
     return admin;
+  }
+
+  StaleBrokerGuard staleGuard() {
+    return staleGuard;
   }
 
   /** Why a response was refused since the last call, if one was. */

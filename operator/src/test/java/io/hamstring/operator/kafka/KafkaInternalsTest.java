@@ -23,12 +23,12 @@ class KafkaInternalsTest {
             """
             io.hamstring.operator.kafka.internals depends on this version of kafka-clients:
             - AdminClientFactory copies what KafkaAdminClient.createInternal assembles. Compare them.
-            - AdminClientFactory expects that leaders are looked up at NetworkClient.leastLoadedNode.
+            - AdminClientFactory expects that leaders, coordinators and broker lists are requested at NetworkClient.leastLoadedNode.
             - GuardedSaslChannelBuilder expects that sizes are read into a buffer of four bytes.
             - AccessTokens is needless once LoginManager logs in without its lock.
             - SharedApiVersions expects that no admin client reads the epoch of a broker's features.
-            - ImpatientSelector adds to the map that Selector.disconnected returns.
-            Run SlowConnectionsTest, StaleLeaderScenarioTest, WrongListenerTest, NamespaceHostResolverTest and TokenEndpointTest, then change the version here.
+            - ImpatientSelector adds to the map that Selector.disconnected returns, and expects broker IDs as connection IDs.
+            Run SlowConnectionsTest, StaleLeaderScenarioTest, StaleBrokerScenarioTest, WrongListenerTest, NamespaceHostResolverTest and TokenEndpointTest, then change the version here.
             """)
         .isEqualTo("4.4.0");
   }

@@ -3,7 +3,6 @@ package io.hamstring.operator.kafka.internals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ClientUtils;
@@ -55,19 +54,14 @@ public final class AdminClientFactory {
    *
    * @throws KafkaException if the settings are refused, or there is no token
    */
-  public Admin create() {
-    return create(OptionalInt.empty());
-  }
-
-  /** Creates a client that looks up leaders only at {@code lookupBroker}, if one is given. */
-  public Admin create(OptionalInt lookupBroker) {
+  public Admin create(BrokerRouting routing) {
     ChannelBuilder channels = null;
     ImpatientSelector selector = null;
     try {
       var metadata = bootstrapMetadata();
       channels = channelBuilder();
-      selector = new ImpatientSelector(config, channels, guard, logContext);
-      return adminOn(metadata, networkClient(metadata, selector, lookupBroker));
+      selector = new ImpatientSelector(config, channels, guard, routing, logContext);
+      return adminOn(metadata, networkClient(metadata, selector, routing));
     } catch (RuntimeException | ReflectiveOperationException refused) {
       Utils.closeQuietly(selector == null ? channels : selector, "connections");
       throw new KafkaException("cannot create the admin client", refused);
@@ -120,7 +114,7 @@ public final class AdminClientFactory {
   }
 
   private NetworkClient networkClient(
-      AdminMetadataManager metadata, ImpatientSelector selector, OptionalInt lookupBroker) {
+      AdminMetadataManager metadata, ImpatientSelector selector, BrokerRouting routing) {
     return new NetworkClient(
         metadata.updater(),
         null,
@@ -147,8 +141,10 @@ public final class AdminClientFactory {
         config.getBoolean("metadata.cluster.check.enable")) {
       @Override
       public LeastLoadedNode leastLoadedNode(long now) {
-        var broker = lookupBroker.isPresent() ? metadata.nodeById(lookupBroker.getAsInt()) : null;
-        return broker == null ? super.leastLoadedNode(now) : new LeastLoadedNode(broker, true);
+        return routing
+            .lookupBroker()
+            .map(broker -> new LeastLoadedNode(broker, true))
+            .orElseGet(() -> super.leastLoadedNode(now));
       }
 
       /** A login outlasts the call that has started it, and serves the next one. */

@@ -18,7 +18,8 @@ import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * Gives up a TCP connection after the {@link ConnectTimeouts}. Kafka's own settings for that would
- * also limit TLS and the login, which may take much longer.
+ * also limit TLS and the login, which may take much longer. It also applies the {@link
+ * BrokerRouting}.
  */
 final class ImpatientSelector extends Selector {
   private final Map<String, Long> deadlines = new HashMap<>();
@@ -26,8 +27,14 @@ final class ImpatientSelector extends Selector {
   /** The time for the next attempt, for brokers whose last one was given up. */
   private final Map<String, Long> limits = new HashMap<>();
 
+  private final BrokerRouting routing;
+
   ImpatientSelector(
-      AdminClientConfig config, ChannelBuilder channels, MemoryPool memory, LogContext log) {
+      AdminClientConfig config,
+      ChannelBuilder channels,
+      MemoryPool memory,
+      BrokerRouting routing,
+      LogContext log) {
     super(
         NetworkReceive.UNLIMITED,
         config.getLong("connections.max.idle.ms"),
@@ -40,11 +47,15 @@ final class ImpatientSelector extends Selector {
         channels,
         memory,
         log);
+    this.routing = routing;
   }
 
   @Override
   public void connect(String id, InetSocketAddress address, int sendBuffer, int receiveBuffer)
       throws IOException {
+    if (routing.excluded().contains(Integer.parseInt(id))) {
+      throw new IOException("broker " + id + " is cut off from the controller");
+    }
     super.connect(id, address, sendBuffer, receiveBuffer);
     deadlines.put(id, Time.SYSTEM.hiResClockMs() + limit(id));
   }
@@ -55,6 +66,11 @@ final class ImpatientSelector extends Selector {
     long now = Time.SYSTEM.hiResClockMs();
     super.poll(
         deadlines.values().stream().map(end -> Math.max(0, end - now)).reduce(timeout, Math::min));
+    completedReceives().forEach(response -> routing.onResponse(response.source()));
+    routing.excluded().stream()
+        .map(String::valueOf)
+        .filter(id -> channel(id) != null)
+        .forEach(this::drop);
     for (var id : List.copyOf(deadlines.keySet())) {
       var channel = channel(id);
       if (channel == null || channel.isConnected()) {
@@ -63,10 +79,14 @@ final class ImpatientSelector extends Selector {
       } else if (now >= deadlines.get(id)) {
         deadlines.remove(id);
         limits.put(id, Math.min(2 * limit(id), ConnectTimeouts.MAX_MILLIS));
-        close(id);
-        disconnected().put(id, ChannelState.NOT_CONNECTED);
+        drop(id);
       }
     }
+  }
+
+  private void drop(String id) {
+    close(id);
+    disconnected().put(id, ChannelState.NOT_CONNECTED);
   }
 
   private long limit(String id) {

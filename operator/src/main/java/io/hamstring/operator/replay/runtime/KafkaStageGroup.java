@@ -4,6 +4,8 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.kafka.FencingRequests;
 import io.hamstring.operator.kafka.KafkaCluster;
+import io.hamstring.operator.kafka.StaleBrokerGuard;
+import io.hamstring.operator.kafka.StaleBrokerGuard.Verdict;
 import io.hamstring.operator.replay.ReplayException;
 import io.hamstring.operator.replay.StageGroup;
 import io.hamstring.operator.spec.Pipeline;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -42,9 +45,16 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>It reads the offsets with and without {@code requireStable}, because the admin client leaves
  * out a partition with a pending offset, as if it had none.
+ *
+ * <p>It returns only what current brokers have responded. A stale broker cannot complete a write,
+ * but a write that follows its response could succeed at the current coordinator.
  */
 public final class KafkaStageGroup implements StageGroup {
 
+  /** Each attempt excludes the stale brokers that have responded to it. */
+  private static final int MAX_READ_ATTEMPTS = 3;
+
+  private final StaleBrokerGuard staleGuard = new StaleBrokerGuard();
   private final Pipeline pipeline;
   private final PipelineStage stage;
   private final Predicate<String> isOwnPod;
@@ -61,7 +71,7 @@ public final class KafkaStageGroup implements StageGroup {
     this.pipeline = pipeline;
     this.stage = stage;
     try {
-      this.admin = cluster.createPatientClient("hamstring-operator-replay");
+      this.admin = cluster.createPatientClient("hamstring-operator-replay", staleGuard);
     } catch (KafkaException unavailable) {
       throw ReplayException.temporary("cannot connect to Kafka (see the conditions for the cause)");
     }
@@ -70,7 +80,9 @@ public final class KafkaStageGroup implements StageGroup {
   @Override
   public SortedMap<Partition, Log> logs(List<String> topics) {
     var ids = new HashMap<Partition, String>();
-    await("describe " + String.join(", ", topics), admin.describeTopics(topics).allTopicNames())
+    read(
+            "describe " + String.join(", ", topics),
+            () -> admin.describeTopics(topics).allTopicNames())
         .forEach(
             (name, topic) ->
                 topic
@@ -90,18 +102,20 @@ public final class KafkaStageGroup implements StageGroup {
 
   @Override
   public boolean hasTopic(String topic) {
-    var exists =
-        admin
-            .describeTopics(List.of(topic))
-            .allTopicNames()
-            .toCompletionStage()
-            .thenApply(described -> true)
-            .exceptionallyCompose(
-                failure ->
-                    AdminErrorClassifier.isMissingTopic(failure)
-                        ? CompletableFuture.completedStage(false)
-                        : CompletableFuture.failedStage(failure));
-    return await("describe " + topic, exists.toCompletableFuture());
+    Supplier<Future<Boolean>> exists =
+        () ->
+            admin
+                .describeTopics(List.of(topic))
+                .allTopicNames()
+                .toCompletionStage()
+                .thenApply(described -> true)
+                .exceptionallyCompose(
+                    failure ->
+                        AdminErrorClassifier.isMissingTopic(failure)
+                            ? CompletableFuture.completedStage(false)
+                            : CompletableFuture.failedStage(failure))
+                .toCompletableFuture();
+    return read("describe " + topic, exists);
   }
 
   @Override
@@ -115,9 +129,12 @@ public final class KafkaStageGroup implements StageGroup {
     var request =
         partitions.stream().collect(Collectors.toMap(KafkaStageGroup::toKafka, partition -> spec));
     var offsets = new HashMap<Partition, Long>();
-    await(
+    read(
             "list offsets",
-            admin.listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED)).all())
+            () ->
+                admin
+                    .listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED))
+                    .all())
         .forEach((partition, found) -> offsets.put(fromKafka(partition), found.offset()));
     return offsets;
   }
@@ -129,9 +146,12 @@ public final class KafkaStageGroup implements StageGroup {
 
   private Map<Partition, Offset> committed(ListConsumerGroupOffsetsOptions options) {
     var committed = new HashMap<Partition, Offset>();
-    await(
+    read(
             "read the offsets of group " + stage.group(),
-            admin.listConsumerGroupOffsets(stage.group(), options).partitionsToOffsetAndMetadata())
+            () ->
+                admin
+                    .listConsumerGroupOffsets(stage.group(), options)
+                    .partitionsToOffsetAndMetadata())
         .forEach(
             (partition, stored) -> {
               if (stored != null) {
@@ -178,17 +198,19 @@ public final class KafkaStageGroup implements StageGroup {
   /** Where brokers cannot list them, they time out, and {@link #stableOffsets} waits for that. */
   private Collection<TransactionListing> openTransactions() {
     var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
-    var listed =
-        admin
-            .listTransactions(ongoing)
-            .all()
-            .toCompletionStage()
-            .exceptionallyCompose(
-                failure ->
-                    AdminErrorClassifier.isUnsupported(failure)
-                        ? CompletableFuture.completedStage(List.of())
-                        : CompletableFuture.failedStage(failure));
-    return await("list transactions", listed.toCompletableFuture());
+    Supplier<Future<Collection<TransactionListing>>> listed =
+        () ->
+            admin
+                .listTransactions(ongoing)
+                .all()
+                .toCompletionStage()
+                .exceptionallyCompose(
+                    failure ->
+                        AdminErrorClassifier.isUnsupported(failure)
+                            ? CompletableFuture.completedStage(List.of())
+                            : CompletableFuture.failedStage(failure))
+                .toCompletableFuture();
+    return read("list transactions", listed);
   }
 
   private Collection<MemberDescription> ownMembers() {
@@ -206,19 +228,21 @@ public final class KafkaStageGroup implements StageGroup {
 
   private Collection<MemberDescription> members() {
     var group = stage.group();
-    var description =
-        admin
-            .describeConsumerGroups(List.of(group))
-            .describedGroups()
-            .get(group)
-            .toCompletionStage()
-            .thenApply(ConsumerGroupDescription::members)
-            .exceptionallyCompose(
-                failure ->
-                    AdminErrorClassifier.isUnknownMember(failure)
-                        ? CompletableFuture.completedStage(List.of())
-                        : CompletableFuture.failedStage(failure));
-    return await("describe group " + group, description.toCompletableFuture());
+    Supplier<Future<Collection<MemberDescription>>> description =
+        () ->
+            admin
+                .describeConsumerGroups(List.of(group))
+                .describedGroups()
+                .get(group)
+                .toCompletionStage()
+                .thenApply(ConsumerGroupDescription::members)
+                .exceptionallyCompose(
+                    failure ->
+                        AdminErrorClassifier.isUnknownMember(failure)
+                            ? CompletableFuture.completedStage(List.of())
+                            : CompletableFuture.failedStage(failure))
+                .toCompletableFuture();
+    return read("describe group " + group, description);
   }
 
   private boolean isWorker(MemberDescription member) {
@@ -247,6 +271,41 @@ public final class KafkaStageGroup implements StageGroup {
         admin.alterConsumerGroupOffsets(stage.group(), request).all());
   }
 
+  /** Repeats a request until only current brokers have responded. */
+  private <T> T read(String what, Supplier<Future<T>> request) {
+    var verdict = Verdict.STALE;
+    for (int attempt = 0; attempt < MAX_READ_ATTEMPTS && verdict == Verdict.STALE; attempt++) {
+      staleGuard.reset();
+      var response = request.get();
+      if (!dependsOnTheBroker(response)) {
+        return await(what, response);
+      }
+      var brokers = await(what, admin.describeCluster().nodes());
+      verdict = await(what, staleGuard.check(brokers, () -> admin.describeCluster().nodes()));
+      if (verdict == Verdict.CURRENT) {
+        return await(what, response);
+      }
+    }
+    throw ReplayException.temporary("cannot " + what + ": " + StaleBrokerGuard.NOT_VERIFIED);
+  }
+
+  /** Waits for the response. A missing topic may be newer than a stale broker's metadata. */
+  private static boolean dependsOnTheBroker(Future<?> response) {
+    try {
+      response.get();
+      return true;
+    } catch (ExecutionException failed) {
+      return AdminErrorClassifier.isMissingTopic(failed);
+    } catch (InterruptedException interrupted) {
+      throw stopped();
+    }
+  }
+
+  private static ReplayException stopped() {
+    Thread.currentThread().interrupt();
+    return ReplayException.temporary("the operator was stopped");
+  }
+
   /** The client's own timeout ends each call. */
   private static <T> T await(String what, Future<T> answer) {
     try {
@@ -258,8 +317,7 @@ public final class KafkaStageGroup implements StageGroup {
           ? ReplayException.permanent(message)
           : ReplayException.temporary(message);
     } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw ReplayException.temporary("the operator was stopped");
+      throw stopped();
     }
   }
 

@@ -29,7 +29,8 @@ class ImpatientSelectorTest {
     var log = new LogContext();
     var channels = ClientUtils.createChannelBuilder(config, Time.SYSTEM, log);
     try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var selector = new ImpatientSelector(config, channels, MemoryPool.NONE, log)) {
+        var selector =
+            new ImpatientSelector(config, channels, MemoryPool.NONE, new BrokerRouting(), log)) {
       var address = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
       var ids = List.of("1", "2", "3", "4", "5");
       for (var id : ids) {

@@ -1,0 +1,170 @@
+package io.hamstring.operator.kafka;
+
+import io.hamstring.operator.kafka.internals.BrokerRouting;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+
+/**
+ * Checks that no stale broker has responded to an admin client. A broker that is cut off from the
+ * controller keeps responding as a leader and coordinator, but disappears from the broker lists of
+ * all other brokers as soon as its roles have moved. Reading those lists requires no ACL.
+ *
+ * <p>The client then treats the stale broker as down until it is listed again, which also replaces
+ * cached leaders. Only one check may run at a time.
+ */
+public final class StaleBrokerGuard {
+
+  /** Explains a verdict other than {@link Verdict#CURRENT}. */
+  public static final String NOT_VERIFIED =
+      "the responding broker may be cut off from the controller, and no other broker has verified"
+          + " its response";
+
+  /** Of two brokers, at least one is not the suspect. */
+  private static final int MIN_WITNESSES = 2;
+
+  /** Limits the requests of one check in a large cluster. */
+  private static final int MAX_WITNESSES = 3;
+
+  /** Each broker that does not respond delays the check by a timeout. */
+  private static final int MAX_TIMEOUTS = 2;
+
+  private final BrokerRouting routing = new BrokerRouting();
+  private volatile Set<Integer> formerWitnesses = Set.of();
+
+  /** What a check has found out about the responses since the last {@link #reset}. */
+  public enum Verdict {
+    /** Only current brokers have responded. */
+    CURRENT,
+    /** A stale broker has responded. It is excluded now, so the requests can be repeated. */
+    STALE,
+    /** Too few brokers have responded to decide. */
+    UNVERIFIED
+  }
+
+  /** The brokers that one broker lists. */
+  private record View(int broker, Set<Integer> listed) {}
+
+  BrokerRouting routing() {
+    return routing;
+  }
+
+  /** Forgets the responses so far. Call it before the requests that the next check covers. */
+  public void reset() {
+    routing.responders().clear();
+  }
+
+  /** Lets the client try all brokers again, because an excluded one may be the only one left. */
+  public void onUnreachable() {
+    routing.excluded().clear();
+  }
+
+  /**
+   * Checks the responses that have arrived. With a single broker, it sends no request. The result
+   * never fails.
+   *
+   * @param brokers a recent broker list from any broker
+   * @param describeCluster requests a broker list with this guard's client
+   */
+  public CompletableFuture<Verdict> check(
+      Collection<Node> brokers, Supplier<KafkaFuture<Collection<Node>>> describeCluster) {
+    var responders = Set.copyOf(routing.responders());
+    if (brokers.size() == 1 && idsOf(brokers).containsAll(responders)) {
+      return CompletableFuture.completedFuture(Verdict.CURRENT);
+    }
+    var candidates = new ArrayList<>(brokers);
+    candidates.removeIf(broker -> routing.excluded().contains(broker.id()));
+    Collections.shuffle(candidates);
+    // These brokers are most likely running and connected.
+    candidates.sort(
+        Comparator.comparing((Node broker) -> !responders.contains(broker.id()))
+            .thenComparing(broker -> !formerWitnesses.contains(broker.id())));
+    var check = new Check(responders, Math.min(MIN_WITNESSES, candidates.size()), describeCluster);
+    return check.ask(candidates).thenApply(done -> check.verdict());
+  }
+
+  private static Set<Integer> idsOf(Collection<Node> brokers) {
+    return brokers.stream().map(Node::id).collect(Collectors.toSet());
+  }
+
+  /** Asks one broker after another, because the client has only one lookup broker at a time. */
+  private final class Check {
+    private final Set<Integer> responders;
+    private final int requiredViews;
+    private final Supplier<KafkaFuture<Collection<Node>>> describeCluster;
+    private final List<View> views = new ArrayList<>();
+    private int timeouts;
+
+    Check(
+        Set<Integer> responders,
+        int requiredViews,
+        Supplier<KafkaFuture<Collection<Node>>> describeCluster) {
+      this.responders = responders;
+      this.requiredViews = requiredViews;
+      this.describeCluster = describeCluster;
+    }
+
+    CompletableFuture<Void> ask(List<Node> candidates) {
+      if (candidates.isEmpty() || !needsViewOf(candidates.get(0))) {
+        routing.lookUpAt(null);
+        return CompletableFuture.completedFuture(null);
+      }
+      var broker = candidates.get(0);
+      routing.lookUpAt(broker);
+      return describeCluster
+          .get()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .handle(
+              (listed, failure) -> {
+                if (failure == null) {
+                  views.add(new View(broker.id(), idsOf(listed)));
+                } else {
+                  timeouts++;
+                }
+                return candidates.subList(1, candidates.size());
+              })
+          .thenCompose(this::ask);
+    }
+
+    /** Several brokers can be cut off together, so a third responder is worth asking. */
+    private boolean needsViewOf(Node broker) {
+      return timeouts < MAX_TIMEOUTS
+          && views.size() < MAX_WITNESSES
+          && (!isDecided() || responders.contains(broker.id()));
+    }
+
+    private boolean isDecided() {
+      return views.size() >= requiredViews && !currentViews().isEmpty();
+    }
+
+    /** A stale list can omit a healthy broker, so only brokers that all views list are believed. */
+    private List<View> currentViews() {
+      return views.stream().filter(view -> isListedIn(views, view.broker())).toList();
+    }
+
+    private static boolean isListedIn(List<View> all, int broker) {
+      return all.stream().allMatch(view -> view.listed().contains(broker));
+    }
+
+    Verdict verdict() {
+      if (!isDecided()) {
+        return Verdict.UNVERIFIED;
+      }
+      var current = currentViews();
+      formerWitnesses = current.stream().map(View::broker).collect(Collectors.toSet());
+      var stale = responders.stream().filter(broker -> !isListedIn(current, broker)).toList();
+      routing.excluded().removeIf(broker -> isListedIn(current, broker));
+      routing.excluded().addAll(stale);
+      return stale.isEmpty() ? Verdict.CURRENT : Verdict.STALE;
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.hamstring.operator.kafka.internals;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.Node;
+
+/** Controls which brokers one admin client uses, and records which have responded. Thread-safe. */
+public final class BrokerRouting {
+
+  private final Set<Integer> responders = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> excluded = ConcurrentHashMap.newKeySet();
+  private volatile Node lookupBroker;
+
+  /**
+   * Sends the requests that any broker can answer, such as lookups of leaders and coordinators, to
+   * this broker. With null, the client chooses.
+   */
+  public void lookUpAt(Node broker) {
+    lookupBroker = broker;
+  }
+
+  /** The IDs of the brokers that have responded. The client adds to this set. */
+  public Set<Integer> responders() {
+    return responders;
+  }
+
+  /** The IDs of the brokers that the client treats as down. The caller changes this set. */
+  public Set<Integer> excluded() {
+    return excluded;
+  }
+
+  public Optional<Node> lookupBroker() {
+    return Optional.ofNullable(lookupBroker);
+  }
+
+  /** Bootstrap servers have negative IDs, and only supply the first broker list. */
+  void onResponse(String connectionId) {
+    int id = Integer.parseInt(connectionId);
+    if (id >= 0) {
+      responders.add(id);
+    }
+  }
+}
