@@ -48,6 +48,7 @@ class ArchitectureTest {
               "contract",
               "dns",
               "formats",
+              "kafka",
               "operator",
               "recovery",
               "stage",

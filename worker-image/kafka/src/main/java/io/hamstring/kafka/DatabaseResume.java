@@ -75,7 +75,7 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
     }
   }
 
-  /** Connects as the program's consumer does. */
+  /** Connects as the program's consumer does. A stale coordinator's offsets could hide a gap. */
   private static Admin connect(WorkerSettings settings) {
     var incarnation = new Incarnation("library", "library", "library", "resume", 1);
     var memory = new MemoryBudget(Runtime.getRuntime().maxMemory());
@@ -83,7 +83,7 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
         new ClientProperties(settings, incarnation, new SecretFiles(Path.of("")), memory);
     properties.allowTokenSource();
     // There is no second attempt.
-    return Admin.create(properties.with(new LoginSpeed(true)).admin());
+    return CurrentBrokers.connect(properties.with(new LoginSpeed(true)).admin());
   }
 
   private SortedMap<Partition, Long> move(boolean isDryRun) throws ProcessorUnavailableException {

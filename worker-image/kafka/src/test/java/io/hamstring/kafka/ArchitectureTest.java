@@ -50,6 +50,7 @@ class ArchitectureTest {
                       BrokerReleases.class,
                       BrokerConnection.class,
                       LoginSpeed.class,
+                      CurrentBrokers.class,
                       CurrentLogEndReader.class,
                       DepartedInstances.class,
                       InSyncReplicas.class,

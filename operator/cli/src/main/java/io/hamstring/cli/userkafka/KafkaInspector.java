@@ -2,6 +2,7 @@ package io.hamstring.cli.userkafka;
 
 import io.hamstring.cli.userkafka.KafkaContents.Group;
 import io.hamstring.cli.watch.KafkaConnection;
+import io.hamstring.kafka.CurrentBrokers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,23 +36,36 @@ final class KafkaInspector implements AutoCloseable {
           "__transaction_state", "transaction.state.log.replication.factor");
 
   private final KafkaConnection kafka;
-  private final Admin admin;
+  private Admin admin;
 
   KafkaInspector(KafkaConnection kafka) throws IOException {
     this.kafka = kafka;
     try {
-      admin =
-          Admin.create(
-              kafka.clientSettings(
-                  Map.of(
-                      "client.id", "hamstring-local-run",
-                      "request.timeout.ms", TIMEOUT_MILLIS,
-                      "default.api.timeout.ms", TIMEOUT_MILLIS)));
+      admin = Admin.create(clientSettings());
     } catch (KafkaException e) {
       throw new IOException(
           "cannot connect to Kafka at %s: %s; check --kafka, and the certificates in spec.kafka"
               .formatted(kafka, (e.getCause() == null ? e : e.getCause()).getMessage()),
           e);
+    }
+  }
+
+  private Map<String, Object> clientSettings() {
+    return kafka.clientSettings(
+        Map.of(
+            "client.id", "hamstring-local-run",
+            "request.timeout.ms", TIMEOUT_MILLIS,
+            "default.api.timeout.ms", TIMEOUT_MILLIS));
+  }
+
+  /** Replaces the client, because a stale coordinator can report a group in use as empty. */
+  void bypassStaleBrokers() throws IOException {
+    try {
+      var current = CurrentBrokers.connect(clientSettings());
+      admin.close(Duration.ZERO);
+      admin = current;
+    } catch (KafkaException e) {
+      throw new IOException("Kafka at " + kafka + " " + explain(e, "the cluster"), e);
     }
   }
 

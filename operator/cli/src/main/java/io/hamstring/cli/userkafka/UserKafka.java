@@ -87,6 +87,7 @@ public final class UserKafka implements AutoCloseable {
       Consumer<String> out)
       throws IOException, InterruptedException {
     ownOffsets = new OwnOffsets(memory, inspector.clusterId());
+    inspector.bypassStaleBrokers();
     inspector.requireEnoughBrokers();
     before = inspector.contents(PipelineSettings.of(pipeline).allTopics(), groups());
     var usage = new KafkaUsage(pipeline, before, ownOffsets, fedTopics, confirmedGroups);

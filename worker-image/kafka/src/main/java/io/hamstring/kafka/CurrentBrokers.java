@@ -1,0 +1,99 @@
+package io.hamstring.kafka;
+
+import static io.hamstring.kafka.KafkaOffsetReader.await;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+
+/**
+ * Creates short-lived admin clients that bypass a stale broker. Not part of the library's API.
+ *
+ * <p>A broker that is cut off from the controller keeps responding as a leader and coordinator, but
+ * no other broker lists it. A client that bootstraps from the other brokers never learns its
+ * address.
+ */
+public final class CurrentBrokers {
+
+  /** Of two brokers, at least one is not the suspect. */
+  private static final int WITNESSES = 2;
+
+  /** Each broker that does not respond costs a timeout. */
+  private static final int MAX_ASKED = 4;
+
+  private CurrentBrokers() {}
+
+  /**
+   * Connects to the brokers that two brokers both list, or to the only broker. It blocks.
+   *
+   * @throws KafkaException if too few brokers respond
+   */
+  public static Admin connect(Map<String, Object> settings) {
+    var first = Admin.create(settings);
+    Collection<Node> brokers = List.of();
+    try {
+      brokers = await(first.describeCluster().nodes());
+    } finally {
+      if (brokers.size() != 1) {
+        AdminClients.close(first);
+      }
+    }
+    return brokers.size() == 1 ? first : connectTo(listedByWitnesses(brokers, settings), settings);
+  }
+
+  private static List<Node> listedByWitnesses(
+      Collection<Node> brokers, Map<String, Object> settings) {
+    var candidates = new ArrayList<>(brokers);
+    Collections.shuffle(candidates);
+    var current = new ArrayList<>(brokers);
+    int witnesses = 0;
+    KafkaException lastFailure = null;
+    for (var broker : candidates.subList(0, Math.min(MAX_ASKED, candidates.size()))) {
+      try {
+        var listed = listedAt(broker, settings).stream().map(Node::id).toList();
+        current.removeIf(one -> !listed.contains(one.id()));
+        witnesses++;
+      } catch (KafkaException failed) {
+        lastFailure = failed;
+      }
+      if (witnesses >= WITNESSES && !current.isEmpty()) {
+        return current;
+      }
+    }
+    throw new KafkaException(
+        "the responding broker may be cut off from the controller, and no other broker can verify"
+            + " its responses; check that all brokers are running and reachable, then retry",
+        lastFailure);
+  }
+
+  private static Collection<Node> listedAt(Node broker, Map<String, Object> settings) {
+    var admin = connectTo(List.of(broker), settings);
+    try {
+      return await(admin.describeCluster().nodes());
+    } finally {
+      AdminClients.close(admin);
+    }
+  }
+
+  private static Admin connectTo(List<Node> brokers, Map<String, Object> settings) {
+    var own = new HashMap<>(settings);
+    own.put(
+        "bootstrap.servers",
+        brokers.stream().map(CurrentBrokers::addressOf).collect(Collectors.joining(",")));
+    // Clients never replace an advertised host name with its canonical name.
+    own.put("client.dns.lookup", "use_all_dns_ips");
+    return Admin.create(own);
+  }
+
+  private static String addressOf(Node broker) {
+    var host = broker.host().contains(":") ? "[" + broker.host() + "]" : broker.host();
+    return host + ":" + broker.port();
+  }
+}
