@@ -157,6 +157,13 @@
       <artifactId>kubernetes-server-mock</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The library shares the isolated brokers of StaleBrokerScenarioTest. -->
+    <dependency>
+      <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-kafka</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-contract</artifactId>
