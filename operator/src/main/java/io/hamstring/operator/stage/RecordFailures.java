@@ -1,6 +1,7 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.FailedRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param discards the dead-lettered and skipped records per process of the proven version before
  *     that failure; null until they are observed. Storing them preserves the evidence across
  *     operator restarts.
+ * @param discardedAt when {@code discards} last increased, or null
  * @param provenFailingSince null unless a proven worker is failing, or was seen failing during the
  *     pending failure
  * @param verdict on the latest failure
@@ -31,6 +33,7 @@ public record RecordFailures(
     SortedMap<String, Long> offsets,
     List<FailedRecord> pending,
     SortedMap<String, Long> discards,
+    Instant discardedAt,
     Instant provenFailingSince,
     Verdict verdict,
     int confirmed,
@@ -53,6 +56,12 @@ public record RecordFailures(
 
   private static final int MAX_CONFIRMED = 2;
 
+  /**
+   * Further discards are not stored for this long, because each update rewrites the ConfigMap. They
+   * excuse a failure in that time.
+   */
+  private static final Duration DISCARD_INTERVAL = Duration.ofSeconds(30);
+
   /** Replaces missing values, such as the verdict that 0.5.0 does not store. */
   public RecordFailures {
     offsets = copyOf(offsets == null ? Map.of() : offsets);
@@ -66,7 +75,7 @@ public record RecordFailures(
   }
 
   private static RecordFailures fresh(boolean isInherited) {
-    return new RecordFailures(null, null, null, null, Verdict.OPEN, 0, false, isInherited);
+    return new RecordFailures(null, null, null, null, null, Verdict.OPEN, 0, false, isInherited);
   }
 
   private static SortedMap<String, Long> copyOf(Map<String, Long> values) {
@@ -88,14 +97,21 @@ public record RecordFailures(
     if (!proven.haveAllReported()) {
       return reported;
     }
+    var current = proven.discardsByProcess();
     // A canary that has not answered may have failed already, so later discards must stay visible.
-    var keepsDiscards = discards != null && reported.pending.isEmpty() && !canary.isFullyObserved();
+    var keepsDiscards =
+        discards != null
+            && reported.pending.isEmpty()
+            && (!canary.isFullyObserved() || isTooSoonToStore(current, context));
     return reported
-        .judgeBy(
-            proven,
-            keepsDiscards ? discards : proven.discardsByProcess(),
-            context.obstacle().isEmpty())
+        .judgeBy(proven, keepsDiscards ? discards : current, context)
         .withStateOf(proven, context.now());
+  }
+
+  private boolean isTooSoonToStore(Map<String, Long> current, PlanningContext context) {
+    return discardedAt != null
+        && !context.hasLasted(discardedAt, DISCARD_INTERVAL)
+        && current.keySet().equals(discards.keySet());
   }
 
   private RecordFailures with(List<FailedRecord> reported) {
@@ -111,43 +127,56 @@ public record RecordFailures(
             .toList();
     var latest = added.isEmpty() ? verdict : Verdict.OPEN;
     return new RecordFailures(
-        highest, open, discards, provenFailingSince, latest, confirmed, false, isInherited);
+        highest,
+        open,
+        discards,
+        discardedAt,
+        provenFailingSince,
+        latest,
+        confirmed,
+        false,
+        isInherited);
   }
 
   private RecordFailures withStateOf(WorkerEvidence proven, Instant now) {
     var kept = pending.isEmpty() ? null : provenFailingSince;
     var since = proven.isFailing() ? Objects.requireNonNullElse(provenFailingSince, now) : kept;
     return new RecordFailures(
-        offsets, pending, discards, since, verdict, confirmed, isFinal, isInherited);
+        offsets, pending, discards, discardedAt, since, verdict, confirmed, isFinal, isInherited);
   }
 
   private RecordFailures judgeBy(
-      WorkerEvidence proven, SortedMap<String, Long> current, boolean canRollBack) {
+      WorkerEvidence proven, SortedMap<String, Long> current, PlanningContext context) {
     var outcome = pending.isEmpty() ? Optional.<Verdict>empty() : outcome(proven, current);
     int count = outcome.equals(Optional.of(Verdict.CONFIRMED)) ? confirmed + 1 : confirmed;
     return new RecordFailures(
         offsets,
         outcome.isPresent() ? null : pending,
         current,
+        discards != null && hasIncreased(current) ? context.now() : discardedAt,
         provenFailingSince,
         outcome.orElse(verdict),
         count,
-        count >= MAX_CONFIRMED && canRollBack,
+        count >= MAX_CONFIRMED && context.obstacle().isEmpty(),
         isInherited);
   }
 
   /** How the pending failure ends; empty while the proven workers can still show that. */
   private Optional<Verdict> outcome(WorkerEvidence proven, SortedMap<String, Long> current) {
-    Map<String, Long> before = discards == null ? Map.of() : discards;
-    if (current.entrySet().stream()
-        .anyMatch(one -> one.getValue() > before.getOrDefault(one.getKey(), 0L))) {
+    if (hasIncreased(current)) {
       // Without an earlier observation, the discards may be months old.
       return Optional.of(discards == null ? Verdict.OPEN : Verdict.EXCUSED);
     }
-    if (!current.keySet().containsAll(before.keySet())) {
+    if (discards != null && !current.keySet().containsAll(discards.keySet())) {
       return Optional.of(Verdict.OPEN);
     }
     return Optional.of(provenFailingSince == null ? Verdict.CONFIRMED : Verdict.OPEN)
         .filter(any -> pending.stream().allMatch(proven::hasCommitted));
+  }
+
+  private boolean hasIncreased(Map<String, Long> current) {
+    Map<String, Long> before = discards == null ? Map.of() : discards;
+    return current.entrySet().stream()
+        .anyMatch(one -> one.getValue() > before.getOrDefault(one.getKey(), 0L));
   }
 }

@@ -8,6 +8,7 @@ import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.StageRequest.Source;
 import java.time.Duration;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,6 +157,31 @@ class RetrialTest {
     stage.run(15).workers().get(2).timeOutUntil(stage.now.plusSeconds(10));
 
     assertThat(stage.run(600).plan.history().proven()).isEqualTo(stage.version);
+  }
+
+  @Test
+  void regularDeadLettersDoNotChangeTheHistoryWithEachPoll() {
+    stage = stageWith(BadRecords.REGULAR);
+    stage.edit(Behaviour.THROWING);
+    stage.run(1500);
+
+    var histories =
+        Stream.generate(() -> stage.run(SimulatedStage.STEP_SECONDS).plan.history())
+            .limit(600 / SimulatedStage.STEP_SECONDS)
+            .toList();
+
+    assertThat(histories).allMatch(history -> history.state() == VersionState.FAILED);
+    assertThat(histories.stream().distinct().count()).isLessThan(25);
+  }
+
+  @Test
+  void singleDeadLetterShortlyBeforeAFailureDoesNotExcuseIt() {
+    stage.edit(Behaviour.THROWING);
+    stage.run(10).input.logs.get(0).makeNextBad();
+    stage.run(25);
+
+    assertThat(stage.input.provenDiscards).isEqualTo(1);
+    assertThat(confirmedFailures()).isEqualTo(1);
   }
 
   private int confirmedFailures() {
