@@ -106,6 +106,16 @@ record KafkaLogin(String field, AuthenticationSpec spec) {
       problems.add(
           field, "has the type aws-msk-iam, which requires TLS", "set spec.kafka.tls to {}");
     }
+    // Only a warning, because other broker implementations may accept such a name.
+    boolean isScram =
+        spec.type == AuthenticationType.SCRAM_SHA_256
+            || spec.type == AuthenticationType.SCRAM_SHA_512;
+    if (isScram && spec.username != null && !spec.username.matches("\\p{ASCII}*")) {
+      problems.warn(
+          field + ".username",
+          "contains non-ASCII characters, which Apache Kafka refuses with SCRAM; use an ASCII user"
+              + " name");
+    }
     var used = usedFields();
     for (var given : Mappers.JSON.valueToTree(spec).properties()) {
       if (!given.getKey().equals("type") && !used.contains(given.getKey())) {

@@ -40,6 +40,7 @@ class TokenEndpointTest {
   private HttpServer endpoint;
   private ServerSocket silentBroker;
   private String url;
+  private String secret = "pw";
 
   @BeforeEach
   void start() throws IOException {
@@ -61,7 +62,8 @@ class TokenEndpointTest {
   /** Creates and closes a client on a new thread; the result is that of a poll without a client. */
   private CompletableFuture<ClusterConnectivity> createClient(ClientCredentials credentials) {
     var settings =
-        new KafkaSecurity(Transport.PLAINTEXT, List.of(), credentials).clientSettings(file -> "pw");
+        new KafkaSecurity(Transport.PLAINTEXT, List.of(), credentials)
+            .clientSettings(file -> secret);
     var cluster = new KafkaCluster("127.0.0.1:" + silentBroker.getLocalPort(), "", settings);
     return CompletableFuture.supplyAsync(
         () -> {
@@ -111,6 +113,21 @@ class TokenEndpointTest {
     sendToken(request);
     assertThat(waiting).succeedsWithin(PATIENCE).isEqualTo(ClusterConnectivity.REACHABLE);
     assertThat(requests).as("one request for one client").isEmpty();
+  }
+
+  @Test
+  void clientSecretCanContainNonAsciiCharactersQuotesAndLineBreaks() throws Exception {
+    secret = "hunter2 €ü \"a\" 'b' \\\nc";
+    var client = createOauthClient();
+    var request = nextRequest();
+    request.sendResponseHeaders(401, -1);
+    request.close();
+
+    assertThat(request.getRequestHeaders().getFirst("Authorization"))
+        .isEqualTo("Basic " + Base64.getEncoder().encodeToString(("a:" + secret).getBytes(UTF_8)));
+    assertThat(client)
+        .succeedsWithin(PATIENCE)
+        .satisfies(found -> assertThat(found.detail()).contains(url).doesNotContain("hunter2"));
   }
 
   @Test

@@ -82,6 +82,7 @@ class ProblemTableTest {
           /kafka/consumerConfig          | {fetch.max.wait: 100} | spec.kafka.consumerConfig["fetch.max.wait"]: is not a Kafka client setting
           /stages/5/inputs/stages        | [inspect]        | spec.stages[4]: no stage or topic receives the output of 'detect', so it is discarded
           /kafka/authentication          | {type: plain, username: a, passwordSecret: {name: b, key: c}} | spec.kafka.authentication: sends the password unencrypted, because spec.kafka.tls is missing
+          /kafka/authentication          | {type: scram-sha-512, username: jürgen, passwordSecret: {name: b, key: c}} | spec.kafka.authentication.username: contains non-ASCII characters, which Apache Kafka refuses with SCRAM; use an ASCII user name
           /monitoring                    | {}               | spec.monitoring.clickhouse: is missing, so no monitoring rows are written
           """)
   void whatHasNoEffectIsAWarning(String pointer, String value, String warning) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SchemaCacheTest {
 
@@ -135,11 +136,12 @@ class SchemaCacheTest {
     assertThat(registry.requests()).hasSize(1);
   }
 
-  @Test
-  void aCorrectedPasswordEndsTheOutage() {
-    secrets.putAll(Map.of("user", "äpp\n", "password", "wrong"));
+  @ParameterizedTest
+  @ValueSource(strings = {"s:e cret", "€ü \"a\" 'b' \\\nc"})
+  void aCorrectedPasswordEndsTheOutage(String password) {
+    secrets.putAll(Map.of("user", "äpp\n", "password", "wrong" + password));
     use(new Registry(registry.url() + "/", null, "user", "password", List.of()), PATIENT);
-    var login = "Basic " + Base64.getEncoder().encodeToString("äpp:s:e cret".getBytes(UTF_8));
+    var login = "Basic " + Base64.getEncoder().encodeToString(("äpp:" + password).getBytes(UTF_8));
     registry.handleWith(
         exchange -> {
           if (login.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
@@ -150,7 +152,7 @@ class SchemaCacheTest {
         });
 
     assertThat(failureOf(1)).hasMessageContaining("401").hasMessageNotContaining("wrong");
-    secrets.put("password", "s:e cret\n");
+    secrets.put("password", password + "\n");
 
     await().until(() -> failureOf(1) == null);
   }

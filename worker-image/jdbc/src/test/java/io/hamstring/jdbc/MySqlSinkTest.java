@@ -4,6 +4,7 @@ import static io.hamstring.jdbc.Payment.batch;
 import static io.hamstring.jdbc.Payment.position;
 import static io.hamstring.jdbc.Payment.range;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -20,9 +21,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -87,6 +90,26 @@ class MySqlSinkTest extends TruncatedLogContract {
     database = TestDatabase.at(database.url() + "&" + withoutTls(), database.user());
 
     assertConnectsAfterASilentLogin("sql_mode");
+  }
+
+  @Test
+  void aPasswordCanContainNonAsciiCharactersQuotesAndLineBreaks() throws Exception {
+    var password = "hunter2 €ü \"a\" 'b'\nc";
+    server.query(
+        "",
+        "CREATE USER jürgen IDENTIFIED BY '%s'; GRANT ALL ON shop.* TO jürgen"
+            .formatted(password.replace("'", "''")));
+    var config = Map.<String, Object>of("statement", "SELECT :key", "username", "jürgen");
+    Files.writeString(secrets.resolve("password"), password + "!");
+    try (var stage = database.builtInStage(secrets, config)) {
+      assertThat(Throwables.getStackTrace(catchThrowable(stage::prepare)))
+          .contains("The database rejects the user")
+          .doesNotContain("hunter2");
+    }
+    Files.writeString(secrets.resolve("password"), password + "\n");
+    try (var stage = database.builtInStage(secrets, config)) {
+      assertThatCode(stage::prepare).doesNotThrowAnyException();
+    }
   }
 
   private String withoutTls() {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -170,6 +171,24 @@ class PostgresOutagesTest {
           .hasMessageNotContaining("not it");
 
       Files.writeString(secrets.resolve("password"), TestDatabase.PASSWORD);
+      assertContinues(stage);
+    }
+  }
+
+  @Test
+  void credentialsCanContainNonAsciiCharactersQuotesAndLineBreaks() throws Exception {
+    var user = "jürgen 'a'\nb";
+    var password = "hunter2 €ü \"a\" 'b' \\\nc";
+    database.execute("CREATE USER \"%s\" SUPERUSER PASSWORD $$%s$$".formatted(user, password));
+    Files.writeString(secrets.resolve("user"), user + "\n");
+    Files.writeString(secrets.resolve("password"), password + "!");
+    var config = Map.<String, Object>of("statement", STATEMENT, "usernameFile", "user");
+    try (var stage = database.builtInStage(secrets, config)) {
+      assertThat(Throwables.getStackTrace(catchThrowable(stage::prepare)))
+          .contains("The database rejects the user")
+          .doesNotContain("hunter2");
+
+      Files.writeString(secrets.resolve("password"), password + "\n");
       assertContinues(stage);
     }
   }
