@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Three brokers, each of which can be isolated from the controllers while it keeps serving clients.
@@ -51,14 +52,20 @@ public final class IsolatableBrokers implements AutoCloseable {
     return cluster;
   }
 
-  /** Drops a node's requests to the controllers. The node must not be the active controller. */
+  /** Cuts a node off from the other controllers. The node must not be the active controller. */
   public void isolate(int id) {
-    relaysOfNode.get(id).forEach(TcpRelay::dropDataOfAllConnections);
+    relaysAround(id).forEach(TcpRelay::dropDataOfAllConnections);
   }
 
   /** Ends the isolation of a node. */
   public void reconnect(int id) {
-    relaysOfNode.get(id).forEach(TcpRelay::reconnect);
+    relaysAround(id).forEach(TcpRelay::reconnect);
+  }
+
+  /** Both directions, because on Kafka 3.9 the node's responses would depose each new leader. */
+  private Stream<TcpRelay> relaysAround(int id) {
+    var inbound = relaysOfNode.values().stream().map(relays -> relays.get(id - 1));
+    return Stream.concat(relaysOfNode.get(id).stream(), inbound).distinct();
   }
 
   @Override
