@@ -263,7 +263,8 @@ final class SilenceCauses {
     if (WaitKind.of(wait) == WaitKind.LEADER) {
       return wait.detail() == null
           ? "The leader of " + partition + " is not responding; check the brokers"
-          : partition + " is blocked: " + wait.detail();
+          : "%s is blocked: %s; see the %s condition"
+              .formatted(partition, wait.detail(), StageEvidence.symptomOf(wait).id());
     }
     return "A worker is blocked at offset %s of %s%s; see the %s condition"
         .formatted(
