@@ -1,9 +1,6 @@
 package io.hamstring.operator.resources;
 
-import java.util.OptionalLong;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.hamstring.operator.spec.WorkerPodOverrides;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -12,9 +9,11 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.spec.WorkerPodOverrides;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.StagePodLabels;
 import io.hamstring.operator.telemetry.StartProblem;
@@ -25,6 +24,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -274,10 +274,12 @@ final class WorkerPodReader {
     if (waiting.isPresent() && !waiting.get().getReason().equals("CrashLoopBackOff")) {
       var message = waiting.get().getMessage();
       return Optional.of(
-          new Cause(where + " cannot start: "
-              + waiting.get().getReason()
-              + (message == null || message.isBlank() ? "" : ": " + message.strip())
-              , "create what is missing, or correct the spec"));
+          new Cause(
+              where
+                  + " cannot start: "
+                  + waiting.get().getReason()
+                  + (message == null || message.isBlank() ? "" : ": " + message.strip()),
+              "create what is missing, or correct the spec"));
     }
     return end.map(ended -> described(pod, container.getName(), ended).in(where))
         .or(() -> waiting.map(state -> new Cause("exits repeatedly").in(where)));
@@ -306,13 +308,15 @@ final class WorkerPodReader {
   private static Cause described(Pod pod, String container, ContainerStateTerminated end) {
     if (ContainerEnds.OOM_KILLED.equals(end.getReason())) {
       boolean isSidecar = ContainerEnds.isSidecar(pod, container);
-      return new Cause("exceeded its memory limit; increase "
-          + (isSidecar || ContainerEnds.isWorker(container)
-              ? ContainerEnd.memoryField(isSidecar)
-              : "resources.limits.memory of that container"));
+      return new Cause(
+          "exceeded its memory limit; increase "
+              + (isSidecar || ContainerEnds.isWorker(container)
+                  ? ContainerEnd.memoryField(isSidecar)
+                  : "resources.limits.memory of that container"));
     }
     if (code(end) == ContainerEnds.HEAP_FULL && container.equals(WorkerPodConstants.CONTAINER)) {
-      return new Cause("exited because its heap was full; increase template.resources.limits.memory");
+      return new Cause(
+          "exited because its heap was full; increase template.resources.limits.memory");
     }
     var problem = TerminationMessage.problemIn(end.getMessage()).map(text -> ": " + text);
     var reason = "terminated with exit code " + code(end) + problem.orElse("");
@@ -327,8 +331,10 @@ final class WorkerPodReader {
 
   private static Cause withRemedy(String reason, String invalidSetting) {
     return switch (ReportClassifier.startFailure(invalidSetting)) {
-      case MISSING_LIBRARY -> new Cause(reason + "; add the stage's libraries to the worker's image");
-      case MISSING_CLASS -> new Cause(reason + "; correct the name, or add the class to the worker's image");
+      case MISSING_LIBRARY ->
+          new Cause(reason + "; add the stage's libraries to the worker's image");
+      case MISSING_CLASS ->
+          new Cause(reason + "; correct the name, or add the class to the worker's image");
       case INVALID_SETTING -> new Cause(reason, "correct the spec");
     };
   }

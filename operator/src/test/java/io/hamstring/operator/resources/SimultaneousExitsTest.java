@@ -160,7 +160,16 @@ class SimultaneousExitsTest {
             .member(report.instanceId())
             .worker(
                 new WorkerObservation(
-                    "w-0", "Running", true, worker.restarts, worker.restarts, report, now, null, false, end))
+                    "w-0",
+                    "Running",
+                    true,
+                    worker.restarts,
+                    worker.restarts,
+                    report,
+                    now,
+                    null,
+                    false,
+                    end))
             .build();
     window =
         window == null

@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -9,6 +8,7 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.ContainerExit;
 import java.time.Instant;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -210,7 +210,6 @@ class WorkerPodReaderTest {
                 "Evicted: The node was low on resource: memory.",
                 null));
   }
-
 
   @ParameterizedTest
   @CsvSource({"{limits: {memory: 1Gi}}, 1073741824", "{limits: {memory: much}},", "{},", "null,"})
