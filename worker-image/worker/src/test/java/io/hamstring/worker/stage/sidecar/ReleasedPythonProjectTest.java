@@ -124,7 +124,8 @@ class ReleasedPythonProjectTest {
             .redirectErrorStream(true)
             .start();
 
-    assertThat(new String(tests.getInputStream().readAllBytes(), UTF_8)).contains("Ran 3", "\nOK");
+    assertThat(new String(tests.getInputStream().readAllBytes(), UTF_8))
+        .contains(isNew ? "Ran 4" : "Ran 3", "\nOK");
   }
 
   private static StateSnapshot state() throws IOException {
