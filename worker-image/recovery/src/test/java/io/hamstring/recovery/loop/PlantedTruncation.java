@@ -36,7 +36,13 @@ final class PlantedTruncation {
     this.kafka = simulation.kafka;
     this.partition = partition;
     this.log = kafka.changelogPartition(PlantedMismatch.changelogOf(partition));
-    truncate(kafka.random().nextLong(log.end() / 2 + 1));
+    long offset = kafka.random().nextLong(log.end() / 2 + 1);
+    // Without their tombstones, the planted keys are a state that no simulated worker can hold.
+    while (!simulation.traits.hasBacklog()
+        && log.hasLiveKeyBefore(offset, StoreWorkload.PLANTED_KEY_PREFIX)) {
+      offset--;
+    }
+    truncate(offset);
   }
 
   private void truncate(long offset) {

@@ -44,6 +44,8 @@ final class StoreWorkload implements Workload {
     COPIED_STATE_REWOUND
   }
 
+  static final String PLANTED_KEY_PREFIX = "history";
+
   private static final int PARTITIONS = 4;
 
   /** Entries of this partition live for days, so the workers remove them only to make room. */
@@ -237,7 +239,7 @@ final class StoreWorkload implements Workload {
   private static void writeAndDeleteManyKeys(ChangelogWriter changelog) {
     for (var value : new byte[][] {new byte[1], null}) {
       for (int i = 0; i < 100; i++) {
-        changelog.write(("history" + i).getBytes(UTF_8), value);
+        changelog.write((PLANTED_KEY_PREFIX + i).getBytes(UTF_8), value);
       }
     }
   }

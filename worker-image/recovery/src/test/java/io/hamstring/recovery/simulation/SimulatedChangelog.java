@@ -1,5 +1,7 @@
 package io.hamstring.recovery.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.stage.OutputRecord;
@@ -81,6 +83,26 @@ public final class SimulatedChangelog {
     var content = new TreeMap<String, String>();
     entriesFrom(offset).forEach(entry -> apply(entry.change(), content));
     return content;
+  }
+
+  /**
+   * Whether a truncation at this offset would leave a key with this prefix without its tombstone.
+   */
+  public boolean hasLiveKeyBefore(long offset, String prefix) {
+    var live = new HashSet<String>();
+    entriesFrom(0)
+        .takeWhile(entry -> entry.offset() < offset)
+        .map(ChangelogReader.Entry::change)
+        .forEach(
+            change -> {
+              var key = new String(change.key(), UTF_8);
+              if (change.value() == null) {
+                live.remove(key);
+              } else if (key.startsWith(prefix)) {
+                live.add(key);
+              }
+            });
+    return !live.isEmpty();
   }
 
   /** The same for a store. */
