@@ -116,11 +116,6 @@ public final class AdminErrorClassifier {
     return causeOf(failure) instanceof org.apache.kafka.common.errors.TimeoutException;
   }
 
-  /** A failure that {@link #isTimeout} recognizes. */
-  public static Exception timeout(String message) {
-    return new org.apache.kafka.common.errors.TimeoutException(message);
-  }
-
   public static boolean isMissingTopic(Throwable failure) {
     return causeOf(failure) instanceof UnknownTopicOrPartitionException;
   }

@@ -73,11 +73,13 @@ public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed
     return awaitAll(Map.of("", asked)).of("");
   }
 
-  /** The same keys, all with this failure. */
+  /** The same keys, all with this failure, except those that Kafka has denied. */
   public PartialResults<K, V> withAllFailed(Exception failure) {
     var results = new PartialResults<K, V>(new LinkedHashMap<>(), new LinkedHashMap<>());
     succeeded.keySet().forEach(key -> results.failed.put(key, failure));
-    failed.keySet().forEach(key -> results.failed.put(key, failure));
+    failed.forEach(
+        (key, own) ->
+            results.failed.put(key, AdminErrorClassifier.isNotAuthorized(own) ? own : failure));
     return results;
   }
 

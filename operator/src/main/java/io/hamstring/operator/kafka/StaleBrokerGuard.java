@@ -23,11 +23,6 @@ import org.apache.kafka.common.Node;
  */
 public final class StaleBrokerGuard {
 
-  /** Explains a verdict other than {@link Verdict#CURRENT}. */
-  public static final String NOT_VERIFIED =
-      "the responding broker may be cut off from the controller, and no other broker has verified"
-          + " its response";
-
   /** Of two brokers, at least one is not the suspect. */
   private static final int MIN_WITNESSES = 2;
 
@@ -157,6 +152,8 @@ public final class StaleBrokerGuard {
 
     Verdict verdict() {
       if (!isDecided()) {
+        // An excluded broker that has returned may be the missing witness.
+        routing.excluded().removeIf(broker -> isListedIn(views, broker));
         return Verdict.UNVERIFIED;
       }
       var current = currentViews();

@@ -10,6 +10,7 @@ import io.hamstring.operator.kafka.PartitionIncrease;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
 import io.hamstring.operator.kafka.StaleBrokerGuard;
+import io.hamstring.operator.kafka.StaleBrokerGuard.Verdict;
 import io.hamstring.operator.kafka.StatefulInputs;
 import io.hamstring.operator.kafka.TopicProvisioner;
 import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure;
@@ -50,7 +51,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
@@ -73,9 +73,6 @@ import org.apache.kafka.common.Uuid;
 final class ClusterPoll {
 
   private static final MaybeUnknownLong NOTHING_COMMITTED = MaybeUnknownLong.of(-1);
-
-  /** A broker that has just failed must not delay the poll for long. */
-  private static final int BROKER_LIST_TIMEOUT_MS = 2000;
 
   private final Admin admin;
   private final StaleBrokerGuard staleGuard;
@@ -176,34 +173,35 @@ final class ClusterPoll {
                   .thenRunAsync(() -> provision(pipelines, claims, brokers), threads)
                   .thenCompose(done -> groupsRead)
                   .thenCompose(done -> readOffsets(stages, now))
-                  .thenCompose(done -> verifyLogEnds(stages, brokers))
-                  .thenCompose(done -> discardStaleOffsets(brokers))
-                  .thenCompose(done -> refreshChecks(stages, now))
+                  .thenCompose(done -> checkResponders(brokers))
+                  .thenCompose(verdict -> useOrDiscard(verdict, stages, brokers, now))
                   .thenCompose(done -> capabilities.refresh(admin, now));
             });
   }
 
-  private CompletableFuture<Boolean> areResponsesCurrent(Collection<Node> brokers) {
-    var options = new DescribeClusterOptions().timeoutMs(BROKER_LIST_TIMEOUT_MS);
-    return staleGuard
-        .check(brokers, () -> admin.describeCluster(options).nodes())
-        .thenApply(verdict -> verdict == StaleBrokerGuard.Verdict.CURRENT);
+  private CompletableFuture<Verdict> checkResponders(Collection<Node> brokers) {
+    return staleGuard.check(brokers, () -> admin.describeCluster().nodes());
   }
 
-  /** A stale response counts as none, so that no rule takes it for an idle stage or a restore. */
-  private CompletableFuture<Void> discardStaleOffsets(Collection<Node> brokers) {
-    return areResponsesCurrent(brokers).thenAccept(this::discardOffsetsUnless);
-  }
-
-  private void discardOffsetsUnless(boolean areCurrent) {
-    if (!areCurrent) {
-      var unverified = AdminErrorClassifier.timeout(StaleBrokerGuard.NOT_VERIFIED);
-      committed = committed.withAllFailed(unverified);
-      groups = groups.withAllFailed(unverified);
-      logStarts = logStarts.withAllFailed(unverified);
-      lastStableOffsets = lastStableOffsets.withAllFailed(unverified);
-      logEnds = logEnds.withAllFailed(unverified);
+  /**
+   * A doubtful offset counts as none, so that no rule takes it for an idle stage or a restore. The
+   * checks that span several polls skip this one.
+   */
+  private CompletableFuture<Void> useOrDiscard(
+      Verdict verdict, List<StagePollConfig> stages, Collection<Node> brokers, Instant now) {
+    if (verdict == Verdict.CURRENT) {
+      return verifyLogEnds(stages, brokers).thenCompose(done -> refreshChecks(stages, now));
     }
+    var unverified = new KafkaException(MaybeUnknownLong.UNVERIFIED);
+    committed = committed.withAllFailed(unverified);
+    logStarts = logStarts.withAllFailed(unverified);
+    lastStableOffsets = lastStableOffsets.withAllFailed(unverified);
+    logEnds = logEnds.withAllFailed(unverified);
+    // Fencing requires the members, and an outdated list alone removes none of them.
+    if (verdict == Verdict.STALE) {
+      groups = groups.withAllFailed(unverified);
+    }
+    return CompletableFuture.completedFuture(null);
   }
 
   private void provision(
@@ -235,7 +233,7 @@ final class ClusterPoll {
     return new StatefulInputs(
             admin,
             changelogs.names().collect(Collectors.toSet()),
-            () -> areResponsesCurrent(brokers).join(),
+            () -> checkResponders(brokers).join() == Verdict.CURRENT,
             topicWarnings::add)
         .topicsToProvision(unclaimed, pipelines, topics.succeeded());
   }

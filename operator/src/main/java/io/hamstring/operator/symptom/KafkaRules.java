@@ -9,6 +9,7 @@ import io.hamstring.operator.telemetry.TopicProblem;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Symptoms of the connection to Kafka, its permissions, settings and topics. */
@@ -73,12 +74,30 @@ final class KafkaRules {
 
   /** Other brokers answer, so the lag would only be unknown. */
   private static Optional<ObservedCondition> unavailablePartitions(StageEvidence evidence) {
+    return alertOfPartitions(
+            evidence,
+            MaybeUnknownLong::isUnverified,
+            "stage %s: the offsets of %s are unknown, because the responding broker may be cut off from"
+                + " the controller, and no other broker has verified them; check that all brokers are"
+                + " running, and that the operator can reach each of them")
+        .or(
+            () ->
+                alertOfPartitions(
+                    evidence,
+                    MaybeUnknownLong::isUnanswered,
+                    "stage %s: the leader of %s, or the coordinator of the stage's group, is not"
+                        + " responding; start the missing brokers, and check that the operator can"
+                        + " reach each of them"));
+  }
+
+  private static Optional<ObservedCondition> alertOfPartitions(
+      StageEvidence evidence, Predicate<MaybeUnknownLong> isUnavailable, String message) {
     var unavailable =
         evidence.latest().partitions().entrySet().stream()
             .filter(
                 partition ->
                     Stream.of(partition.getValue().lastStable(), partition.getValue().committed())
-                        .anyMatch(MaybeUnknownLong::isUnanswered))
+                        .anyMatch(isUnavailable))
             .map(Map.Entry::getKey)
             .toList();
     return unavailable.isEmpty()
@@ -87,9 +106,7 @@ final class KafkaRules {
             evidence.alert(
                 ProblemReason.PARTITIONS_UNAVAILABLE,
                 unavailable.size(),
-                "stage %s: the leader of %s, or the coordinator of the stage's group, is not"
-                    + " responding; start the missing brokers, and check that the operator can"
-                    + " reach each of them",
+                message,
                 StageEvidence.listed(unavailable)));
   }
 

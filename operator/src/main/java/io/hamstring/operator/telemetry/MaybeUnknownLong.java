@@ -14,6 +14,11 @@ public record MaybeUnknownLong(long value, String unknownReason) {
   /** The reason after a timeout. */
   public static final String NO_ANSWER = "Kafka did not respond in time";
 
+  /** The reason after a response was discarded, because a stale broker may have sent it. */
+  public static final String UNVERIFIED =
+      "the responding broker may be cut off from the controller, and no other broker has verified"
+          + " its response";
+
   public static MaybeUnknownLong of(long value) {
     return new MaybeUnknownLong(value, null);
   }
@@ -44,7 +49,12 @@ public record MaybeUnknownLong(long value, String unknownReason) {
     return isKnown() ? Long.toString(value) : "unknown (" + unknownReason + ")";
   }
 
+  /** Whether Kafka has not given a usable response. */
   public boolean isUnanswered() {
-    return !isKnown() && NO_ANSWER.equals(unknownReason());
+    return NO_ANSWER.equals(unknownReason) || isUnverified();
+  }
+
+  public boolean isUnverified() {
+    return UNVERIFIED.equals(unknownReason);
   }
 }

@@ -98,6 +98,17 @@ class StaleBrokerGuardTest {
     assertThat(guard.routing().excluded()).isEmpty();
   }
 
+  @Test
+  void restartedBrokerReturnsAlsoIfItIsTheOnlyOtherWitness() {
+    list(nodes(1, 2), 1, 2);
+    assertThat(check(nodes(1, 2, 3), 1, 3)).isEqualTo(Verdict.STALE);
+
+    lists.clear();
+    list(nodes(1, 2, 3), 1, 3);
+    assertThat(check(nodes(1, 2, 3), 1)).isEqualTo(Verdict.UNVERIFIED);
+    assertThat(check(nodes(1, 2, 3), 1, 3)).isEqualTo(Verdict.CURRENT);
+  }
+
   private Verdict check(List<Node> brokers, int... responders) {
     guard.reset();
     IntStream.of(responders).forEach(guard.routing().responders()::add);

@@ -85,6 +85,7 @@ final class ProblemExamples {
       see(caughtUp(0).topicProblem("in", kind, ERROR));
     }
     see(caughtUp(0).unknown(1, MaybeUnknownLong.NO_ANSWER));
+    see(caughtUp(0).unknown(1, MaybeUnknownLong.UNVERIFIED));
     see(caughtUp(0).missingPermission("Describe on group g"));
     see(caughtUp(0).fencing(new FencingStatus(List.of(), List.of("Read on group g"))));
   }

@@ -54,6 +54,7 @@ public final class CurrentBrokers {
     Collections.shuffle(candidates);
     var current = new ArrayList<>(brokers);
     int witnesses = 0;
+    var unreachable = new ArrayList<String>();
     KafkaException lastFailure = null;
     for (var broker : candidates.subList(0, Math.min(MAX_ASKED, candidates.size()))) {
       try {
@@ -61,6 +62,7 @@ public final class CurrentBrokers {
         current.removeIf(one -> !listed.contains(one.id()));
         witnesses++;
       } catch (KafkaException failed) {
+        unreachable.add(addressOf(broker));
         lastFailure = failed;
       }
       if (witnesses >= WITNESSES && !current.isEmpty()) {
@@ -69,7 +71,11 @@ public final class CurrentBrokers {
     }
     throw new KafkaException(
         "the responding broker may be cut off from the controller, and no other broker can verify"
-            + " its responses; check that all brokers are running and reachable, then retry",
+            + " its responses"
+            + (unreachable.isEmpty()
+                ? ""
+                : " (no response from " + String.join(", ", unreachable) + ")")
+            + "; check that all brokers are running and reachable, then retry",
         lastFailure);
   }
 

@@ -10,6 +10,7 @@ import io.hamstring.operator.replay.ReplayException;
 import io.hamstring.operator.replay.StageGroup;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import java.time.Duration;
 import java.time.Instant;
@@ -286,7 +287,7 @@ public final class KafkaStageGroup implements StageGroup {
         return await(what, response);
       }
     }
-    throw ReplayException.temporary("cannot " + what + ": " + StaleBrokerGuard.NOT_VERIFIED);
+    throw ReplayException.temporary("cannot " + what + ": " + MaybeUnknownLong.UNVERIFIED);
   }
 
   /** Waits for the response. A missing topic may be newer than a stale broker's metadata. */
