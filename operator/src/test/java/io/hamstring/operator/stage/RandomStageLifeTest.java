@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedInput.BadRecords;
 import io.hamstring.operator.stage.SimulatedInput.Traffic;
@@ -13,10 +14,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +148,7 @@ class RandomStageLifeTest {
     private Instant lackedNodeAt = Instant.MIN;
     private Instant hungAt = Instant.MIN;
     private long oldWorkers;
+    private Set<Integer> hangingPartitions = Set.of();
 
     Run(Random random, boolean maySleep, BadRecords badRecords) {
       this.random = random;
@@ -481,6 +487,7 @@ class RandomStageLifeTest {
     private void checkOutage() {
       var pods = stage.pods();
       noteProgressTowardsRecords(pods);
+      noteHangsLostToAnEarlierCanary(pods);
       hungAt = pods.stream().anyMatch(SimulatedPod::hangs) ? stage.now : hungAt;
       if (pods.stream()
           .flatMap(pod -> pod.problem().stream())
@@ -578,6 +585,35 @@ class RandomStageLifeTest {
           && oldWorkers < before) {
         servedAt = stage.now;
       }
+    }
+
+    /**
+     * Restarts the time limit when the canary of an earlier change takes a partition in which the
+     * current one hangs. A worker measures hangs per partition.
+     */
+    private void noteHangsLostToAnEarlierCanary(List<SimulatedPod> pods) {
+      var before = hangingPartitions;
+      hangingPartitions = partitionsInWork(pods, stage.plan.version()::equals);
+      var ofEarlierCanaries =
+          partitionsInWork(
+              pods,
+              version ->
+                  !version.equals(stage.plan.version())
+                      && !version.equals(stage.plan.history().proven()));
+      if (!Collections.disjoint(before, ofEarlierCanaries)) {
+        servedAt = stage.now;
+      }
+    }
+
+    private static Set<Integer> partitionsInWork(
+        List<SimulatedPod> pods, Predicate<String> isVersion) {
+      return pods.stream()
+          .filter(pod -> isVersion.test(pod.version()))
+          .flatMap(pod -> pod.worker().stream())
+          .flatMap(worker -> worker.report(false).partitions().stream())
+          .filter(partition -> partition.inWork() > 0)
+          .map(PartitionReport::partition)
+          .collect(Collectors.toSet());
     }
 
     private void checkEnd() {
