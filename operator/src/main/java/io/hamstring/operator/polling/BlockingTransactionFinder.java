@@ -88,6 +88,12 @@ final class BlockingTransactionFinder {
         .thenAccept(found -> blocked = found);
   }
 
+  /** Reports nothing after a poll without offsets, but remembers since when each has stalled. */
+  void skipPoll() {
+    blocked = List.of();
+    longOpen = Map.of();
+  }
+
   private CompletableFuture<List<BlockedPartition>> onListed(
       Admin admin, LongTransactionLister.Listing listing, Instant now) {
     refusal =

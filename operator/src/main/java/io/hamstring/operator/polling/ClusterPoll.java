@@ -197,6 +197,7 @@ final class ClusterPoll {
     logStarts = logStarts.withAllFailed(unverified);
     lastStableOffsets = lastStableOffsets.withAllFailed(unverified);
     logEnds = logEnds.withAllFailed(unverified);
+    transactions.skipPoll();
     // Fencing requires the members, and an outdated list alone removes none of them.
     if (verdict == Verdict.STALE) {
       groups = groups.withAllFailed(unverified);

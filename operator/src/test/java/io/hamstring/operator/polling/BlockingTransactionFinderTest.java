@@ -2,6 +2,8 @@ package io.hamstring.operator.polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,7 +64,37 @@ class BlockingTransactionFinderTest {
     assertThat(listedAt).containsExactly(0, 5, 10);
   }
 
+  @Test
+  void skippedPollReportsNothingAndKeepsTheAgeOfABlock() {
+    var failed = new KafkaFutureImpl<List<TransactionListing>>();
+    failed.completeExceptionally(new TimeoutException());
+    poll(0, at(7), at(8), failed);
+    poll(5, at(7), at(8), failed);
+    assertThat(blockedSince()).containsExactly(START);
+
+    finder.skipPoll();
+    assertThat(blockedSince()).isEmpty();
+
+    poll(15, at(7), at(8), failed);
+    assertThat(blockedSince()).containsExactly(START);
+  }
+
+  private List<Instant> blockedSince() {
+    var stage = new PipelineKey("security", "orders").stage("count");
+    return finder.transactionsOf(stage, List.of("in")).blockedPartitions().stream()
+        .map(BlockedPartition::since)
+        .toList();
+  }
+
   private void poll(int second, int unstable, KafkaFuture<List<TransactionListing>> answer) {
+    poll(second, at(second), at(second + unstable), answer);
+  }
+
+  private void poll(
+      int second,
+      Map<TopicPartition, ListOffsetsResultInfo> lastStable,
+      Map<TopicPartition, ListOffsetsResultInfo> logEnds,
+      KafkaFuture<List<TransactionListing>> answer) {
     var admin =
         (Admin)
             Proxy.newProxyInstance(
@@ -75,7 +107,7 @@ class BlockingTransactionFinderTest {
                   result.setAccessible(true);
                   return result.newInstance(KafkaFuture.completedFuture(Map.of(1, answer)));
                 });
-    finder.poll(admin, at(second), at(second + unstable), START.plusSeconds(second)).join();
+    finder.poll(admin, lastStable, logEnds, START.plusSeconds(second)).join();
   }
 
   private static Map<TopicPartition, ListOffsetsResultInfo> at(long offset) {
