@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the operator when its connections to the API server are closed or become unresponsive. */
-@Tag("slow")
+@Tag("nightly")
 class DeadConnectionsTest {
 
   private static final String CRD_RESOURCE =
