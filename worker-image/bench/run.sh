@@ -2,6 +2,7 @@
 # Compares the speed of the recovery core with other implementations. Builds the modules first if their
 # sources have changed. For the arguments see --help.
 # BENCH_BUILD=no uses the classes as they are. BENCH_JAVA_OPTIONS adds JVM options, for example for a profiler.
+# They do not reach separate JVMs, such as workers and the two builds that --baseline compares.
 set -eu
 
 bench=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd -P)
@@ -53,6 +54,6 @@ if [ "${release:-17}" -ge 26 ]; then
   esac
 fi
 # shellcheck disable=SC2086
-exec "$java" $heap -XX:+UseSerialGC -XX:-UsePerfData \
+exec "$java" $heap -XX:+UseSerialGC -XX:-UsePerfData "-XX:Flags=$root/worker-image/image/compiler.flags" \
   ${BENCH_JAVA_OPTIONS:-} \
   -Dlogback.configurationFile=logback-bench.xml -cp "$bench/target/classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"

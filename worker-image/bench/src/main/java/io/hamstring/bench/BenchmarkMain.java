@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
       StateTakeoverMain.class,
       RestoreMain.class,
       LargeStateMain.class,
+      NewWorkerMain.class,
       SqlMain.class,
       ListenerMain.class,
       AvroMain.class,
@@ -103,7 +104,7 @@ public final class BenchmarkMain implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "FOLDER",
-      description = "Another compiled checkout, whose library runs in each round too.")
+      description = "Another compiled checkout, whose library and JVM flags run in each round too.")
   private Path baseline;
 
   @Option(names = "--size", description = "Size of a record's value in bytes.")
@@ -158,8 +159,9 @@ public final class BenchmarkMain implements Callable<Integer> {
       Files.createDirectories(report);
     }
     var folder = Files.createTempDirectory("hamstring-bench");
-    try (var broker = BenchBroker.start(brokerOptions(folder))) {
-      var result = measure(broker, folder);
+    try (var other = baseline == null ? null : new Baseline(new OtherBuild(baseline));
+        var broker = BenchBroker.start(brokerOptions(folder))) {
+      var result = measure(broker, other, folder);
       result.lines().forEach(out::println);
       if (report != null) {
         var json = report.resolve("report.json");
@@ -238,8 +240,8 @@ public final class BenchmarkMain implements Callable<Integer> {
         .withJvmOptions(BROKER_JVM);
   }
 
-  private BenchmarkReport measure(BenchBroker broker, Path folder) throws IOException {
-    var otherBuild = baseline == null ? null : new OtherBuild(baseline);
+  private BenchmarkReport measure(BenchBroker broker, Baseline other, Path folder)
+      throws IOException {
     var clients =
         ClientSettings.ofLibrary(
             broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
@@ -247,10 +249,9 @@ public final class BenchmarkMain implements Callable<Integer> {
     var results = new ArrayList<WorkloadResult>();
     List<List<Latency>> latencies = List.of();
     for (var workload : selectedWorkloads()) {
-      var candidates =
-          new ArrayList<>(Candidates.of(workload, clients).select(candidateNames(workload)));
-      if (otherBuild != null && !candidates.isEmpty()) {
-        Candidates.baseline(workload, otherBuild).ifPresent(other -> candidates.add(1, other));
+      var candidates = Candidates.of(workload, clients).select(candidateNames(workload));
+      if (other != null) {
+        candidates = other.addTo(candidates, workload, clients);
       }
       var schedule = schedule(workload, results.isEmpty());
       if (candidates.isEmpty()) {
@@ -286,7 +287,11 @@ public final class BenchmarkMain implements Callable<Integer> {
     var usual = Schedule.of(workload, rounds, window, isFirst);
     var full = candidateNames(workload).isEmpty() ? usual : usual.withoutChoice();
     var schedule = smoke ? full.forSmokeRun(workload) : full;
-    return warmUpRounds == null ? schedule : schedule.withWarmUpRounds(warmUpRounds);
+    if (warmUpRounds != null) {
+      return schedule.withWarmUpRounds(warmUpRounds);
+    }
+    // The adaptive warm-up cannot see whether other JVMs are still compiling.
+    return baseline == null ? schedule : schedule.withWarmUpRounds(schedule.warmUpRounds().max());
   }
 
   private boolean isFastEnough(WorkloadResult result) {

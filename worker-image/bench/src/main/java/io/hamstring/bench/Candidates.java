@@ -4,7 +4,6 @@ import io.hamstring.bench.candidate.Candidate;
 import io.hamstring.bench.candidate.ClientSettings;
 import io.hamstring.bench.candidate.ConfluentKafkaLoop;
 import io.hamstring.bench.candidate.LibraryCandidate;
-import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.candidate.ParallelConsumerCandidate;
 import io.hamstring.bench.candidate.PlainLoop;
 import io.hamstring.bench.candidate.PythonSidecar;
@@ -14,12 +13,10 @@ import io.hamstring.bench.workload.Input;
 import io.hamstring.bench.workload.Orders;
 import io.hamstring.bench.workload.SlowService;
 import io.hamstring.bench.workload.Work;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -76,21 +73,6 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                   new PythonSidecar(PythonSidecar.FEW_KEYS, PythonSidecar.Stage.COUNT),
                   new PythonSidecar(PythonSidecar.MANY_KEYS, PythonSidecar.Stage.COUNT)),
               List.of());
-    };
-  }
-
-  /** The candidate of another build that does the same as ours, if there is one. */
-  static Optional<Candidate> baseline(Workload workload, OtherBuild build) throws IOException {
-    return switch (workload) {
-      case TRANSFORM, LARGE, LATENCY -> Optional.of(build.mapping(Work::transform));
-      case BATCHES -> Optional.of(build.bulk());
-      case STATEFUL -> Optional.of(build.counting());
-      case ORDERS -> Optional.of(build.counting(Orders::withCount));
-      case SLOW -> Optional.of(build.parallel(SlowService.even()::call, SlowService.MAX_CALLS));
-      case SKEWED -> Optional.of(build.parallel(SlowService.skewed()::call, SlowService.MAX_CALLS));
-      case SIDECAR -> Optional.of(build.sidecar(PythonSidecar.Stage.TRANSFORM));
-      case ENRICH -> Optional.of(build.sidecar(PythonSidecar.Stage.ENRICH));
-      default -> Optional.empty();
     };
   }
 

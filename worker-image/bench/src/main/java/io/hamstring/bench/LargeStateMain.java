@@ -4,11 +4,11 @@ import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.state.LargeStateRuns;
 import io.hamstring.bench.state.LargeStateRuns.Build;
 import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.support.ThisBuild;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.broker.BrokerOptions;
 import java.io.File;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,11 +83,8 @@ final class LargeStateMain implements Callable<Integer> {
     if (baseline == null) {
       return List.of(current);
     }
-    var location = getClass().getProtectionDomain().getCodeSource().getLocation();
     var classPath =
-        new OtherBuild(baseline).workerClassPath()
-            + File.pathSeparator
-            + Path.of(URI.create(location.toString()));
+        new OtherBuild(baseline).workerClassPath() + File.pathSeparator + ThisBuild.classes();
     return List.of(current, new Build(OtherBuild.NAME, classPath));
   }
 }

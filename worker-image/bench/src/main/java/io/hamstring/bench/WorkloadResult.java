@@ -1,6 +1,9 @@
 package io.hamstring.bench;
 
+import static java.util.function.Predicate.not;
+
 import io.hamstring.bench.candidate.LibraryCandidate;
+import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.candidate.PythonSidecar;
 import io.hamstring.bench.measure.Throughput;
 import java.util.List;
@@ -29,6 +32,9 @@ record WorkloadResult(Workload workload, int size, List<List<Throughput>> rounds
             PythonSidecar.FEW_KEYS)
         .filter(statistics().candidates()::contains)
         .findFirst()
+        .or(
+            () ->
+                statistics().candidates().stream().filter(not(OtherBuild.NAME::equals)).findFirst())
         .orElse(LibraryCandidate.DEFAULT);
   }
 

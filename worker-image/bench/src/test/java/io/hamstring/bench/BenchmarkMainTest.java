@@ -24,6 +24,9 @@ class BenchmarkMainTest {
           --workloads fast    | --workloads
           --only core,streams | streams is no candidate of the workloads [transform, latency]
           --only parallel     | or change --workloads
+          new-worker --rate 0 | --rate must be at least 1
+          new-worker --ages 2000 | --rate times the highest of --ages must be at most
+          new-worker --baseline absent | absent has no worker image
           """)
   void anInvalidOptionIsNamedBeforeABrokerStarts(String arguments, String message) {
     var errors = new StringWriter();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Starts a worker for a test or a benchmark, with the files and variables that its pod would give
@@ -18,14 +19,32 @@ import java.util.Map;
  */
 public record WorkerLauncher(Path folder, int port) {
 
+  /** The options that correspond to the worker image's {@code compiler.flags}. */
+  public static final List<String> COMPILER_OPTIONS = List.of("-XX:InlineSmallCode=500");
+
   /** The JVM options that the worker's image results in, with the default limit of 384 MiB. */
   public static final List<String> DEFAULT_POD_OPTIONS =
-      List.of(
-          "-Xmx254m",
-          "-XX:InitialHeapSize=154m",
-          "-XX:+UseSerialGC",
-          "-XX:+ExitOnOutOfMemoryError",
-          "-XX:-UsePerfData");
+      Stream.concat(
+              Stream.of(
+                  "-Xmx254m",
+                  "-XX:InitialHeapSize=154m",
+                  "-XX:+UseSerialGC",
+                  "-XX:+ExitOnOutOfMemoryError",
+                  "-XX:-UsePerfData"),
+              COMPILER_OPTIONS.stream())
+          .toList();
+
+  /** Reads the {@code compiler.flags} of a checkout. Releases before 0.6.0 have none. */
+  public static List<String> compilerOptionsOf(Path checkout) throws IOException {
+    var file = checkout.resolve("worker-image/image/compiler.flags");
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    return Files.readAllLines(file).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .map(flag -> "-XX:" + flag)
+        .toList();
+  }
 
   /** Creates the folder with the worker's configuration, and chooses a port. */
   public static WorkerLauncher create(Path folder, String config) throws IOException {
@@ -59,10 +78,15 @@ public record WorkerLauncher(Path folder, int port) {
     command.add("-Dlogback.configurationFile=logback.xml");
     command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(List.of(arguments));
-    var builder =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+    return start(new ProcessBuilder(command), variables);
+  }
+
+  /** The same for any command that starts a worker. */
+  public ChildProcess start(ProcessBuilder builder, Map<String, String> variables)
+      throws IOException {
+    builder
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
     builder.environment().putAll(podVariables());
     builder.environment().putAll(variables);
     return ChildProcess.start(builder);

@@ -8,6 +8,7 @@ import ai.onnxruntime.OrtEnvironment;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.broker.WorkerLauncher;
 import io.hamstring.contract.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -180,6 +181,23 @@ class ImageTest {
 
     assertThat(result.output()).containsPattern("MaxHeapSize += 26[0-9]{7} ");
     assertThat(result.output()).containsPattern("InitialHeapSize += 16[0-9]{7} ");
+  }
+
+  @Test
+  void compilerFlagsAreThoseOfTheBenchmarksUnlessTheUserSetsThem() throws Exception {
+    var printFlags = "--env=JDK_JAVA_OPTIONS=-XX:+PrintFlagsFinal";
+
+    var defaults = podman.run(List.of(printFlags), image, "--version").output();
+    var overridden =
+        podman.run(List.of(printFlags + " -XX:InlineSmallCode=2500"), image, "--version").output();
+
+    assertThat(WorkerLauncher.compilerOptionsOf(Path.of("../..")))
+        .isEqualTo(WorkerLauncher.COMPILER_OPTIONS)
+        .allSatisfy(
+            option ->
+                assertThat(defaults)
+                    .containsPattern(option.replace("-XX:", " ").replace("=", " += ") + " "));
+    assertThat(overridden).containsPattern(" InlineSmallCode += 2500 ");
   }
 
   @ParameterizedTest

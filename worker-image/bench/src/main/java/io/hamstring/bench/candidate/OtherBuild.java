@@ -1,6 +1,7 @@
 package io.hamstring.bench.candidate;
 
 import io.hamstring.bench.support.WorkerJvm;
+import io.hamstring.broker.WorkerLauncher;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -10,13 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BinaryOperator;
-import java.util.function.UnaryOperator;
 
-/**
- * The library of another checkout, such as the last release. It runs in this JVM with the same
- * Kafka clients, so that both builds meet the same machine in each round.
- */
+/** Another checkout, such as the last release. Its library runs with this build's Kafka clients. */
 public final class OtherBuild {
 
   /** The name of its candidates. */
@@ -36,7 +32,7 @@ public final class OtherBuild {
     this.checkout = checkout.toAbsolutePath();
     var folders = new ArrayList<URL>();
     for (var module : MODULES) {
-      var classes = checkout.resolve("worker-image").resolve(module).resolve("target/classes");
+      var classes = classes(module);
       if (!Files.isDirectory(classes)) {
         throw new IllegalStateException(
             "--baseline: there is no %s; run ./mvnw -pl worker-image/kafka -am compile in %s"
@@ -48,35 +44,41 @@ public final class OtherBuild {
     loader = new URLClassLoader(folders.toArray(URL[]::new), new WithoutLibrary());
   }
 
-  /** Like {@link LibraryCandidate#mapping}. */
-  public Candidate mapping(UnaryOperator<byte[]> function) {
-    return create("mapping", List.of(UnaryOperator.class), function);
-  }
-
-  /** Like {@link LibraryCandidate#parallel}. */
-  public Candidate parallel(UnaryOperator<byte[]> function, int records) {
-    return create("parallel", List.of(UnaryOperator.class, int.class), function, records);
-  }
-
-  /** Like {@link LibraryCandidate#bulk}. */
-  public Candidate bulk() {
-    return create("bulk", List.of());
-  }
-
-  /** Like {@link LibraryCandidate#counting}. */
+  /**
+   * Like {@link LibraryCandidate#counting()}. It runs in this JVM, with the same flags as this
+   * build.
+   */
   public Candidate counting() {
-    return create("counting", List.of());
+    try {
+      var candidates = loader.loadClass(LibraryCandidate.class.getName());
+      return new Renamed((Candidate) candidates.getMethod("counting").invoke(null));
+    } catch (ReflectiveOperationException | LinkageError failed) {
+      throw new IllegalStateException("--baseline: this build has another API", failed);
+    }
   }
 
-  /** Like {@link LibraryCandidate#counting(BinaryOperator)}. */
-  public Candidate counting(BinaryOperator<byte[]> result) {
-    return create("counting", List.of(BinaryOperator.class), result);
+  /** A default pod's JVM with the benchmark, and this checkout's library and compiler flags. */
+  public WorkerJvm libraryJvm() throws IOException {
+    var classPath = new ArrayList<String>();
+    MODULES.forEach(module -> classPath.add(classes(module).toString()));
+    classPath.add(WorkerJvm.DEFAULT_POD.classPath());
+    return defaultPod(String.join(File.pathSeparator, classPath));
   }
 
   /** Like {@link PythonSidecar}, with the worker and the {@code sidecar.py} of this checkout. */
   public Candidate sidecar(PythonSidecar.Stage stage) throws IOException {
-    return new PythonSidecar(
-        NAME, stage, checkout, WorkerJvm.DEFAULT_POD.withClassPath(workerClassPath()));
+    return new PythonSidecar(NAME, stage, checkout, defaultPod(workerClassPath()));
+  }
+
+  private WorkerJvm defaultPod(String classPath) throws IOException {
+    var options = new ArrayList<>(WorkerLauncher.DEFAULT_POD_OPTIONS);
+    options.removeAll(WorkerLauncher.COMPILER_OPTIONS);
+    options.addAll(WorkerLauncher.compilerOptionsOf(checkout));
+    return new WorkerJvm(options, classPath);
+  }
+
+  private Path classes(String module) {
+    return checkout.resolve("worker-image").resolve(module).resolve("target/classes");
   }
 
   /** The class path of this checkout's worker. */
@@ -89,19 +91,6 @@ public final class OtherBuild {
               .formatted(libraries, checkout));
     }
     return built.resolve("classes") + File.pathSeparator + Files.readString(libraries).strip();
-  }
-
-  private Candidate create(String method, List<Class<?>> types, Object... arguments) {
-    try {
-      return new Renamed(
-          (Candidate)
-              loader
-                  .loadClass(LibraryCandidate.class.getName())
-                  .getMethod(method, types.toArray(Class<?>[]::new))
-                  .invoke(null, arguments));
-    } catch (ReflectiveOperationException | LinkageError failed) {
-      throw new IllegalStateException("--baseline: this build has another API", failed);
-    }
   }
 
   private record Renamed(Candidate candidate) implements Candidate {

@@ -3,6 +3,7 @@ package io.hamstring.bench.candidate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.bench.support.StageSettings;
+import io.hamstring.bench.support.ThisBuild;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.bench.support.WorkerProcess;
 import io.hamstring.bench.workload.Input;
@@ -18,7 +19,6 @@ import io.hamstring.support.Json;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -62,12 +62,7 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
 
   /** With the worker of this build. */
   public PythonSidecar(String name, Stage stage) {
-    this(name, stage, thisCheckout(), WorkerJvm.DEFAULT_POD);
-  }
-
-  private static Path thisCheckout() {
-    var classes = PythonSidecar.class.getProtectionDomain().getCodeSource().getLocation();
-    return Path.of(URI.create(classes.toString())).resolve("../../../..");
+    this(name, stage, ThisBuild.checkout(), WorkerJvm.DEFAULT_POD);
   }
 
   public static boolean isPythonInstalled() {
@@ -113,7 +108,7 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
     var python =
         new ProcessBuilder(
                 PYTHON,
-                script(folder, thisCheckout()).toString(),
+                script(folder, ThisBuild.checkout()).toString(),
                 Stage.TRANSFORM.name(),
                 requests.toString(),
                 seconds)

@@ -7,20 +7,15 @@ import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.StageSettings;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.bench.support.WorkerProcess;
-import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
-import io.hamstring.contract.settings.WorkerSettings.OnPoison;
-import io.hamstring.contract.settings.WorkerSettings.Output;
-import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -150,19 +145,7 @@ final class DeduplicationStage {
   }
 
   private WorkerProcess start(WorkerJvm jvm, StateMemory share) throws IOException {
-    var stage =
-        new Stage(
-            name,
-            StageType.CUSTOM,
-            name,
-            name,
-            List.of(name),
-            List.of(new Output(output, StageType.CUSTOM)),
-            Deduplicate.class.getName(),
-            1,
-            OnPoison.DEFAULT,
-            Map.of(),
-            false);
+    var stage = StageSettings.custom(Deduplicate.class, name, name, output);
     return WorkerProcess.start(
         jvm,
         folder,

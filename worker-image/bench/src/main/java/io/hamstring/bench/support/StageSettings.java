@@ -78,6 +78,22 @@ public final class StageSettings {
         false);
   }
 
+  /** A stage with one thread that runs a user's class, and is named after its group. */
+  public static Stage custom(Class<?> processor, String group, String input, String output) {
+    return new Stage(
+        group,
+        StageType.CUSTOM,
+        group,
+        group,
+        List.of(input),
+        List.of(new Output(output, StageType.CUSTOM)),
+        processor.getName(),
+        1,
+        OnPoison.DEFAULT,
+        Map.of(),
+        false);
+  }
+
   /** A built-in stage for {@link InputBatches}. Its caller only passes on the state it returns. */
   @SuppressWarnings("unchecked")
   public static StageProcessor<Object> processor(

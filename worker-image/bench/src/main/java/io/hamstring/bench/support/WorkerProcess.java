@@ -41,13 +41,25 @@ public final class WorkerProcess implements AutoCloseable {
   public static WorkerProcess start(
       WorkerJvm jvm, Path folder, WorkerSettings settings, Map<String, String> variables)
       throws IOException {
-    // JSON is valid YAML.
-    var config = JSON.writeValueAsString(WorkerConfigFormat.toDocument(settings));
-    var launcher = WorkerLauncher.create(folder, config);
+    var launcher = launcher(folder, settings);
     return new WorkerProcess(
         launcher.start(jvm.options(), jvm.classPath(), variables, WorkerMain.class),
         launcher.port(),
         launcher.log());
+  }
+
+  /** Starts a worker from the files of an image. */
+  public static WorkerProcess start(WorkerImage image, Path folder, WorkerSettings settings)
+      throws IOException {
+    var launcher = launcher(folder, settings);
+    return new WorkerProcess(
+        launcher.start(image.command(), Map.of()), launcher.port(), launcher.log());
+  }
+
+  private static WorkerLauncher launcher(Path folder, WorkerSettings settings) throws IOException {
+    // JSON is valid YAML.
+    return WorkerLauncher.create(
+        folder, JSON.writeValueAsString(WorkerConfigFormat.toDocument(settings)));
   }
 
   /** Waits until the worker reports this number of partitions. */

@@ -1,0 +1,48 @@
+package io.hamstring.bench;
+
+import io.hamstring.bench.candidate.Candidate;
+import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.candidate.OtherBuild;
+import io.hamstring.bench.candidate.PythonSidecar;
+import io.hamstring.bench.support.WorkerJvm;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Compares a workload's first candidate with the same candidate of another build. */
+final class Baseline implements AutoCloseable {
+
+  private final OtherBuild build;
+  private final CandidateJvm ours;
+  private final CandidateJvm theirs;
+
+  Baseline(OtherBuild build) throws IOException {
+    this.build = build;
+    ours = new CandidateJvm(WorkerJvm.DEFAULT_POD);
+    theirs = new CandidateJvm(build.libraryJvm());
+  }
+
+  /** Adds the other build's candidate, and moves both to JVMs of their own. */
+  List<Candidate> addTo(List<Candidate> candidates, Workload workload, ClientSettings clients)
+      throws IOException {
+    // The input and the checks of these workloads depend on the candidate's name.
+    if (candidates.isEmpty() || workload == Workload.MALFORMED || workload == Workload.KEYS) {
+      return candidates;
+    }
+    var all = new ArrayList<>(candidates);
+    var first = all.get(0);
+    if (first instanceof PythonSidecar python) {
+      all.add(1, build.sidecar(python.stage()));
+    } else if (first.runsInThisJvm()) {
+      all.set(0, ours.candidate(first.name(), first, workload, clients));
+      all.add(1, theirs.candidate(OtherBuild.NAME, first, workload, clients));
+    }
+    return all;
+  }
+
+  @Override
+  public void close() {
+    ours.close();
+    theirs.close();
+  }
+}
