@@ -152,10 +152,11 @@ record WorkerEvidence(LiveStage live, String version) {
         .anyMatch(pod -> pod.report().filter(one -> one.diagnostics().awaitsProof()).isEmpty());
   }
 
-  /** Whether it has pods, and each has a recent report, even if it is not ready. */
+  /** Whether it has pods, and each answered the last poll, even if it is not ready. */
   boolean isFullyObserved() {
     return reports().findAny().isPresent()
-        && live.podsOf(version).allMatch(pod -> pod.report().isPresent());
+        && live.podsOf(version)
+            .allMatch(pod -> pod.poll().filter(StagePod.Poll::hasAnswered).isPresent());
   }
 
   /** Whether every ready worker has a recent report. */

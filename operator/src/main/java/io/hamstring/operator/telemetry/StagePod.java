@@ -25,17 +25,19 @@ public record StagePod(
    * @param report empty if the worker has not answered lately
    * @param partitionWithLag one of the worker's partitions in which records wait
    * @param failedRecord the latest record that failed its trial; not reported before 0.5.0
+   * @param hasAnswered false if the report is missing or comes from an earlier poll
    */
   public record Poll(
       boolean wasReady,
       Optional<WorkerReport> report,
       Optional<String> partitionWithLag,
-      Optional<FailedRecord> failedRecord) {
+      Optional<FailedRecord> failedRecord,
+      boolean hasAnswered) {
 
     /** A poll without a failed record. */
     public Poll(
         boolean wasReady, Optional<WorkerReport> report, Optional<String> partitionWithLag) {
-      this(wasReady, report, partitionWithLag, Optional.empty());
+      this(wasReady, report, partitionWithLag, Optional.empty(), report.isPresent());
     }
   }
 

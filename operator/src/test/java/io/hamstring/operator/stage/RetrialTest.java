@@ -18,6 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How the proven workers' outcome for a failed record decides the retrial. */
 class RetrialTest {
 
+  /** One of the partitions that the third of three workers gets. */
+  private static final int CANARY_PARTITION = 4;
+
   private SimulatedStage stage = stageWith(BadRecords.NONE);
 
   private static SimulatedStage stageWith(BadRecords badRecords) {
@@ -102,6 +105,30 @@ class RetrialTest {
     stage.run(10);
 
     assertThat(confirmedFailures()).isEqualTo(confirmed);
+  }
+
+  @Test
+  void badRecordIsNotConfirmedIfTheCanaryMissesThePollsAroundItsFailure() {
+    stage.edit(Behaviour.GOOD);
+    stage.run(15).pods().get(2).missPollsUntil(stage.now.plusSeconds(20));
+    stage.input.logs.get(CANARY_PARTITION).makeNextBad();
+
+    var history = stage.run(30).plan.history();
+
+    assertThat(history.state()).isEqualTo(VersionState.FAILED);
+    assertThat(history.trial().recordFailures().verdict())
+        .isEqualTo(RecordFailures.Verdict.EXCUSED);
+    assertThat(confirmedFailures()).isZero();
+  }
+
+  @Test
+  void missedPollsDoNotExcuseAFailureOnAValidRecord() {
+    var canary = startHealthyCanary();
+    stage.pods().get(2).missPollsUntil(stage.now.plusSeconds(20));
+    canary.timeOutUntil(stage.now.plusSeconds(10));
+    stage.run(30);
+
+    assertThat(confirmedFailures()).isEqualTo(1);
   }
 
   @ParameterizedTest

@@ -49,6 +49,8 @@ final class SimulatedPod implements DeploymentModel.Pod {
   private int secret;
   private Instant now;
   private Instant readySince;
+  private Instant missesPollsUntil = Instant.MIN;
+  private StagePod.Poll lastPoll;
 
   /** Null until it has started. */
   private SimulatedWorker worker;
@@ -171,17 +173,27 @@ final class SimulatedPod implements DeploymentModel.Pod {
   }
 
   StagePod observe(boolean hasState, boolean isReachable) {
-    var answering = worker().filter(any -> isReachable);
+    lastPoll = poll(hasState, isReachable);
     return new StagePod(
-        name,
-        version,
-        Optional.ofNullable(readySince),
-        problem(),
-        Optional.of(
-            new StagePod.Poll(
-                isReady(),
-                answering.map(one -> one.report(hasState)),
-                Optional.empty(),
-                answering.flatMap(SimulatedWorker::failedRecord))));
+        name, version, Optional.ofNullable(readySince), problem(), Optional.of(lastPoll));
+  }
+
+  /** The operator keeps the worker's last report meanwhile. */
+  void missPollsUntil(Instant time) {
+    missesPollsUntil = time;
+  }
+
+  private StagePod.Poll poll(boolean hasState, boolean isReachable) {
+    if (now.isBefore(missesPollsUntil)) {
+      return new StagePod.Poll(
+          isReady(), lastPoll.report(), Optional.empty(), lastPoll.failedRecord(), false);
+    }
+    var answering = worker().filter(any -> isReachable);
+    return new StagePod.Poll(
+        isReady(),
+        answering.map(one -> one.report(hasState)),
+        Optional.empty(),
+        answering.flatMap(SimulatedWorker::failedRecord),
+        answering.isPresent());
   }
 }

@@ -143,7 +143,8 @@ public record LiveStageReader(
                       .map(Partition::toString)
                       .findFirst();
               var failed = report.map(fresh -> worker.extensions().failedRecord());
-              return new StagePod.Poll(worker.ready(), report, withLag, failed);
+              var hasAnswered = report.isPresent() && worker.hasNewReport();
+              return new StagePod.Poll(worker.ready(), report, withLag, failed, hasAnswered);
             });
   }
 

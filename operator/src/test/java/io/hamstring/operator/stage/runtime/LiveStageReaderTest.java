@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LiveStageReaderTest {
 
@@ -60,6 +62,22 @@ class LiveStageReaderTest {
                 .orElseThrow()
                 .failedRecord())
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({", true", "the request timed out, false"})
+  void recentReportCountsAsAnAnswerOnlyIfTheLastRequestSucceeded(String error, boolean expected) {
+    var now = StageObservations.at(0).build().at();
+    var report = Report.of("new", 1).onTrial().report();
+    var worker =
+        new WorkerObservation(
+            "new", "Running", false, 0, 0, report, now, error, false, ContainerEnd.NONE);
+    var seen = StageObservations.at(0).worker(worker).build();
+
+    var poll = LiveStageReader.poll(seen, "new", SPAN, now).orElseThrow();
+
+    assertThat(poll.report()).hasValue(report);
+    assertThat(poll.hasAnswered()).isEqualTo(expected);
   }
 
   private static StageObservation poll(long second) {
