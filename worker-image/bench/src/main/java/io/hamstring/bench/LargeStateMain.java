@@ -7,6 +7,7 @@ import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.ThisBuild;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.broker.BrokerOptions;
+import io.hamstring.broker.WorkerLauncher;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,12 +80,14 @@ final class LargeStateMain implements Callable<Integer> {
   }
 
   private List<Build> builds() throws IOException {
-    var current = new Build("current", WorkerJvm.DEFAULT_POD.classPath());
+    var current =
+        new Build("current", WorkerJvm.DEFAULT_POD.classPath(), WorkerLauncher.COMPILER_OPTIONS);
     if (baseline == null) {
       return List.of(current);
     }
     var classPath =
         new OtherBuild(baseline).workerClassPath() + File.pathSeparator + ThisBuild.classes();
-    return List.of(current, new Build(OtherBuild.NAME, classPath));
+    return List.of(
+        current, new Build(OtherBuild.NAME, classPath, WorkerLauncher.compilerOptionsOf(baseline)));
   }
 }

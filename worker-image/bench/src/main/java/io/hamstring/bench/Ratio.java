@@ -123,7 +123,7 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
           toBest("sidecar/keys", result, PythonSidecar.FEW_KEYS, PythonSidecar.MANY_KEYS, 0.7);
       case ENRICH ->
           toBest(
-              "enrich/confluent-kafka", result, PythonSidecar.NAME, ConfluentKafkaLoop.NAME, 0.5);
+              "enrich/confluent-kafka", result, PythonSidecar.NAME, ConfluentKafkaLoop.NAME, 0.6);
       case BATCHES, LATENCY -> Stream.empty();
     };
   }

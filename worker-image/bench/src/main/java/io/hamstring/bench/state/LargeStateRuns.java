@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Measures deduplication with millions of keys. The builds take turns on one broker. */
 public final class LargeStateRuns {
@@ -38,19 +39,19 @@ public final class LargeStateRuns {
   }
 
   /** A build of the worker. Its class path must also contain this module. */
-  public record Build(String name, String classPath) {
+  public record Build(String name, String classPath, List<String> compilerOptions) {
 
-    /** The heap and collector that the image uses in a pod of this size with two or more cores. */
+    /** The JVM options that the image uses in a pod of this size with two or more cores. */
     WorkerJvm inPod(int gibibytes) {
       int mebibytes = gibibytes << 10;
-      return new WorkerJvm(
-          List.of(
+      var memory =
+          Stream.of(
               "-Xmx" + mebibytes * 66 / 100 + "m",
               "-XX:InitialHeapSize=" + mebibytes * 40 / 100 + "m",
               "-XX:+UseG1GC",
               "-XX:+ExitOnOutOfMemoryError",
-              "-XX:-UsePerfData"),
-          classPath);
+              "-XX:-UsePerfData");
+      return new WorkerJvm(Stream.concat(memory, compilerOptions.stream()).toList(), classPath);
     }
   }
 
