@@ -168,7 +168,9 @@ arguments() {
   # A third of the initial heap is the young generation, which would otherwise stay too small for records in flight.
   # With more, a small pod would have no room for the rest of the JVM, because an initial heap is used before it is collected.
   [[ $main != io.hamstring.worker.* ]] || echo InitialRAMPercentage=40 >>"$app/jvm.flags"
-  [[ $main != io.hamstring.worker.* ]] || grep -v '^#' "$(dirname "$0")/compiler.flags" >>"$app/jvm.flags"
+  case $main in
+    io.hamstring.worker.* | io.hamstring.operator.*) grep -v '^#' "$(dirname "$0")/compiler.flags" >>"$app/jvm.flags" ;;
+  esac
   [ "$archive" != true ] || echo SharedArchiveFile=classes.jsa >>"$app/jvm.flags"
 }
 

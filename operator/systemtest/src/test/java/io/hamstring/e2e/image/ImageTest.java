@@ -226,6 +226,12 @@ class ImageTest {
         .contains("Using " + collector, "usage: convert");
   }
 
+  @Test
+  @Tag("nightly")
+  void operatorHasTheCompilerFlags() throws Exception {
+    assertThat(operatorOutput("-XX:+PrintFlagsFinal")).containsPattern(" InlineSmallCode += 500 ");
+  }
+
   private String operatorOutput(String options) throws Exception {
     var operator = podman.load(OPERATOR_IMAGE);
     return podman.run(List.of("--env=JDK_JAVA_OPTIONS=" + options), operator, "--help").output();
