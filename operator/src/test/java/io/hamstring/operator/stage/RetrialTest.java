@@ -131,6 +131,18 @@ class RetrialTest {
     assertThat(confirmedFailures()).isEqualTo(1);
   }
 
+  @Test
+  void brokenVersionFailsFinallyAlthoughADeadLetterDuringMissedPollsExcusesItOnce() {
+    var broken = stage.edit(Behaviour.THROWING);
+    stage.run(15).pods().get(2).missPollsUntil(stage.now.plusSeconds(20));
+    stage.input.logs.get(0).makeNextBad();
+    assertThat(stage.run(30).plan.history().trial().recordFailures().verdict())
+        .isEqualTo(RecordFailures.Verdict.EXCUSED);
+
+    assertThat(stage.run(600).plan.history().hasFinalFailureOf(broken)).isTrue();
+    assertThat(stage.input.provenDiscards).isEqualTo(1);
+  }
+
   @ParameterizedTest
   @CsvSource({"RARE, 0", "REGULAR, 0", "RARE, 90", "REGULAR, 90"})
   void goodVersionThatMeetsABadRecordFirstPassesAnOrdinaryRetrial(
