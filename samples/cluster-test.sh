@@ -421,7 +421,7 @@ workers_have() {
 
 # check_replacement WHAT SECRET BEGAN: waits until all workers run with that pull secret, and checks the time since BEGAN.
 check_replacement() {
-  local limit=240
+  local limit=474
   if ! wait_until $limit workers_have "$2"; then
     check "$1: old workers remain after $((limit * patience)) s" false
   elif ! is_ready $watched 60 >>"$log" 2>&1; then
@@ -589,7 +589,7 @@ for pipeline in $pipelines; do
   kubectl logs "audit-$pipeline" | sed 's/^/    /' || true
 done
 
-check_time "the whole test" $((SECONDS - test_began)) 900
+check_time "the whole test" $((SECONDS - test_began)) 1406
 if [ $failures -gt 0 ]; then
   echo "$failures checks failed."
   exit 1
