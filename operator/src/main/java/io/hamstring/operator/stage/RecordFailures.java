@@ -171,7 +171,8 @@ public record RecordFailures(
       return Optional.of(Verdict.OPEN);
     }
     return Optional.of(provenFailingSince == null ? Verdict.CONFIRMED : Verdict.OPEN)
-        .filter(any -> pending.stream().allMatch(proven::hasCommitted));
+        .filter(any -> pending.stream().allMatch(proven::hasCommitted))
+        .filter(any -> !proven.hasOutdatedReport());
   }
 
   private boolean hasIncreased(Map<String, Long> current) {

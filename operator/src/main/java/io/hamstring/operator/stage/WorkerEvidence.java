@@ -159,6 +159,13 @@ record WorkerEvidence(LiveStage live, String version) {
             .allMatch(pod -> pod.poll().filter(StagePod.Poll::hasAnswered).isPresent());
   }
 
+  /** Whether a report comes from an earlier poll, so that it can lack the latest discards. */
+  boolean hasOutdatedReport() {
+    return live.podsOf(version)
+        .flatMap(pod -> pod.poll().stream())
+        .anyMatch(poll -> poll.report().isPresent() && !poll.hasAnswered());
+  }
+
   /** Whether every ready worker has a recent report. */
   boolean haveAllReported() {
     return live.podsOf(version).noneMatch(pod -> pod.isReady() && pod.report().isEmpty());

@@ -121,6 +121,25 @@ class RetrialTest {
     assertThat(confirmedFailures()).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, false, 1", "1, false, 1", "0, true, 0", "1, true, 0"})
+  void confirmationWaitsForAProvenWorkerThatMissesPolls(
+      int silent, boolean discardsMeanwhile, int confirmed) {
+    var canary = startHealthyCanary();
+    stage.hasOperator = false;
+    stage.pods().get(silent).missPollsUntil(stage.now.plusSeconds(25));
+    canary.timeOutUntil(stage.now.plusSeconds(10));
+    if (discardsMeanwhile) {
+      stage.input.ownedBy(stage.workers().get(silent)).get(0).makeNextBad();
+    }
+    stage.run(10).hasOperator = true;
+    assertThat(stage.run(10).plan.history().state()).isEqualTo(VersionState.FAILED);
+    assertThat(confirmedFailures()).isZero();
+    stage.run(15);
+
+    assertThat(confirmedFailures()).isEqualTo(confirmed);
+  }
+
   @Test
   void missedPollsDoNotExcuseAFailureOnAValidRecord() {
     var canary = startHealthyCanary();
