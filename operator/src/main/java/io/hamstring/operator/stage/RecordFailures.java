@@ -172,7 +172,7 @@ public record RecordFailures(
     }
     return Optional.of(provenFailingSince == null ? Verdict.CONFIRMED : Verdict.OPEN)
         .filter(any -> pending.stream().allMatch(proven::hasCommitted))
-        .filter(any -> !proven.hasOutdatedReport());
+        .filter(ending -> ending == Verdict.OPEN || !proven.hasOutdatedReport());
   }
 
   private boolean hasIncreased(Map<String, Long> current) {

@@ -140,6 +140,20 @@ class RetrialTest {
     assertThat(confirmedFailures()).isEqualTo(confirmed);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void retrialAfterABriefFaultHasNoToleranceAlthoughAProvenWorkerMissesPolls(int silent) {
+    stage = stageWith(BadRecords.ONE_LONG_AGO);
+    stage.traffic = Traffic.ONE_PARTITION;
+    startHealthyCanary();
+    stage.pods().get(silent).missPollsUntil(stage.now.plusSeconds(200));
+    stage.timeOutFor(20);
+
+    assertThat(stage.run(150).plan.forWorkers().entries())
+        .containsEntry("retrial", stage.version)
+        .doesNotContainKey("records-per-failure");
+  }
+
   @Test
   void missedPollsDoNotExcuseAFailureOnAValidRecord() {
     var canary = startHealthyCanary();
