@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -593,27 +593,26 @@ class RandomStageLifeTest {
      */
     private void noteHangsLostToAnEarlierCanary(List<SimulatedPod> pods) {
       var before = hangingPartitions;
-      hangingPartitions = partitionsInWork(pods, stage.plan.version()::equals);
-      var ofEarlierCanaries =
-          partitionsInWork(
-              pods,
-              version ->
-                  !version.equals(stage.plan.version())
-                      && !version.equals(stage.plan.history().proven()));
-      if (!Collections.disjoint(before, ofEarlierCanaries)) {
+      hangingPartitions =
+          partitionsOf(pods, stage.plan.version()::equals)
+              .filter(partition -> partition.inWork() > 0)
+              .map(PartitionReport::partition)
+              .collect(Collectors.toSet());
+      Predicate<String> isEarlierCanary =
+          version ->
+              !version.equals(stage.plan.version())
+                  && !version.equals(stage.plan.history().proven());
+      if (partitionsOf(pods, isEarlierCanary).anyMatch(one -> before.contains(one.partition()))) {
         servedAt = stage.now;
       }
     }
 
-    private static Set<Integer> partitionsInWork(
+    private static Stream<PartitionReport> partitionsOf(
         List<SimulatedPod> pods, Predicate<String> isVersion) {
       return pods.stream()
           .filter(pod -> isVersion.test(pod.version()))
           .flatMap(pod -> pod.worker().stream())
-          .flatMap(worker -> worker.report(false).partitions().stream())
-          .filter(partition -> partition.inWork() > 0)
-          .map(PartitionReport::partition)
-          .collect(Collectors.toSet());
+          .flatMap(worker -> worker.report(false).partitions().stream());
     }
 
     private void checkEnd() {
