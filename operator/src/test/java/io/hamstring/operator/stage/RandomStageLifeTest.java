@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -148,7 +148,9 @@ class RandomStageLifeTest {
     private Instant lackedNodeAt = Instant.MIN;
     private Instant hungAt = Instant.MIN;
     private long oldWorkers;
-    private Set<Integer> hangingPartitions = Set.of();
+
+    /** The longest hang comes first. */
+    private final Set<Integer> hangingPartitions = new LinkedHashSet<>();
 
     Run(Random random, boolean maySleep, BadRecords badRecords) {
       this.random = random;
@@ -588,21 +590,24 @@ class RandomStageLifeTest {
     }
 
     /**
-     * Restarts the time limit when the canary of an earlier change takes a partition in which the
-     * current one hangs. A worker measures hangs per partition.
+     * Restarts the time limit when the canary of an earlier change takes the partition in which the
+     * current one has hung longest. A worker measures hangs per partition.
      */
     private void noteHangsLostToAnEarlierCanary(List<SimulatedPod> pods) {
-      var before = hangingPartitions;
-      hangingPartitions =
+      var longest = hangingPartitions.stream().findFirst();
+      var hanging =
           partitionsOf(pods, stage.plan.version()::equals)
               .filter(partition -> partition.inWork() > 0)
               .map(PartitionReport::partition)
-              .collect(Collectors.toSet());
+              .toList();
+      hangingPartitions.retainAll(hanging);
+      hangingPartitions.addAll(hanging);
       Predicate<String> isEarlierCanary =
           version ->
               !version.equals(stage.plan.version())
                   && !version.equals(stage.plan.history().proven());
-      if (partitionsOf(pods, isEarlierCanary).anyMatch(one -> before.contains(one.partition()))) {
+      if (partitionsOf(pods, isEarlierCanary)
+          .anyMatch(one -> longest.equals(Optional.of(one.partition())))) {
         servedAt = stage.now;
       }
     }
