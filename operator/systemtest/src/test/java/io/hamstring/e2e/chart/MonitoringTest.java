@@ -171,7 +171,7 @@ class MonitoringTest {
 
   @Test
   void exactlyTheDocumentedMetricsAreExported() throws IOException {
-    var page = Files.readString(Path.of("../../operator/docs/monitoring.md"));
+    var page = Files.readString(Path.of("../../operator/docs/metrics.md"));
     var documented =
         Pattern.compile("`(hamstring_\\w+)")
             .matcher(page)

@@ -75,7 +75,7 @@ class TraceContextRecipeTest {
 
   private void runStage(String serviceUrl) throws Exception {
     var recipe =
-        Stream.of(Files.readString(Path.of("../docs/monitoring.md")).split("```(java)?"))
+        Stream.of(Files.readString(Path.of("../docs/tracing.md")).split("```(java)?"))
             .filter(block -> block.contains("TextMapGetter<"))
             .findFirst()
             .orElseThrow();
