@@ -190,8 +190,7 @@ archive() {
   sed '/^#/d; / source: /d; s/ id: .*//' "$loaded" >"$app/classes.txt"
   (
     cd "$app"
-    "${dumper[@]}" -Xshare:dump -XX:SharedClassListFile=classes.txt -XX:SharedArchiveFile=classes.jsa \
-      -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -cp "${path%:}"
+    "${dumper[@]}" -Xshare:dump -XX:SharedClassListFile=classes.txt -XX:SharedArchiveFile=classes.jsa -cp "${path%:}"
   ) >"$target/image/archive.log" 2>&1 || fail "cannot create the class archive; see $target/image/archive.log"
   mv "$app/classes.txt" "$target/image"
   chmod 644 "$app/classes.jsa"

@@ -103,7 +103,7 @@ class ImageTest {
 
   @Test
   void usersCodeHasACompleteJavaRuntime() throws Exception {
-    var agent = RuntimeProbe.writeAgent(folder.resolve("probe.jar"));
+    var agent = RuntimeProbe.writeAgent(folder.resolve("probe.jar"), RuntimeProbe.class);
     var onnx =
         Path.of(OrtEnvironment.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     var options =
@@ -251,6 +251,22 @@ class ImageTest {
     var shared = podman.run(List.of("--env=JDK_JAVA_OPTIONS=-Xshare:on"), image, "--version");
 
     assertThat(shared.exitCode()).as(shared.output()).isZero();
+  }
+
+  /** Only G1 loads the archived class objects, together with the hash codes that they had. */
+  @Test
+  @Tag("nightly")
+  void archivedClassesHaveDistinctHashCodes() throws Exception {
+    assumeTrue(Files.exists(CLASS_ARCHIVE), "the image was built without a class archive");
+    var agent = RuntimeProbe.writeAgent(folder.resolve("hashes.jar"), ClassHashProbe.class);
+    var options =
+        List.of(
+            "--volume=" + agent + ":/probe.jar:ro",
+            "--env=JDK_JAVA_OPTIONS=-Xshare:on -XX:+UseG1GC -javaagent:/probe.jar");
+
+    for (var program : List.of(image, podman.load(OPERATOR_IMAGE))) {
+      assertThat(podman.run(options, program, "--help").output()).contains(ClassHashProbe.DISTINCT);
+    }
   }
 
   @Test

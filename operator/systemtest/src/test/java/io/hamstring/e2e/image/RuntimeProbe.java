@@ -46,14 +46,14 @@ public final class RuntimeProbe {
         OrtEnvironment.getAvailableProviders().contains(OrtProvider.CPU));
   }
 
-  /** Writes a jar with this class for the option {@code -javaagent}. */
-  static Path writeAgent(Path jar) throws IOException {
+  /** Writes a jar with the agent's class for the option {@code -javaagent}. */
+  static Path writeAgent(Path jar, Class<?> agent) throws IOException {
     var manifest = new Manifest();
     manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
-    manifest.getMainAttributes().putValue("Premain-Class", RuntimeProbe.class.getName());
-    var entry = RuntimeProbe.class.getName().replace('.', '/') + ".class";
+    manifest.getMainAttributes().putValue("Premain-Class", agent.getName());
+    var entry = agent.getName().replace('.', '/') + ".class";
     try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest);
-        var bytes = RuntimeProbe.class.getResourceAsStream("/" + entry)) {
+        var bytes = agent.getResourceAsStream("/" + entry)) {
       out.putNextEntry(new JarEntry(entry));
       bytes.transferTo(out);
     }
