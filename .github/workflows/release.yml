@@ -8,13 +8,26 @@ on:
   push: {tags: ["v*"]}
 permissions: {contents: read}
 jobs:
+  # Fails within a minute, instead of after the tests.
+  settings:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v5
+      - run: .ci/release-settings "${GITHUB_REF_NAME#v}" "$REGISTRY" "$MAVEN_REPOSITORY"
+        env:
+          REGISTRY: ${{ vars.REGISTRY }}
+          MAVEN_REPOSITORY: ${{ vars.MAVEN_REPOSITORY }}
   ci:
+    needs: settings
     uses: ./.github/workflows/ci.yml
   release-set:
+    needs: settings
     uses: ./.github/workflows/nightly.yml
     with: {list: release}
   # All architectures get the same base, even if its tag moves meanwhile.
   base:
+    needs: settings
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     outputs:
