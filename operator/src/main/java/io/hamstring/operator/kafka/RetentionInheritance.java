@@ -7,20 +7,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Gives new topics between stages at least the retention of the topics before them. Results keep
- * the timestamps of their input, so a shorter retention would delete the results of a backlog.
+ * the timestamps of their input, so a shorter retention would delete the results of a backlog. Size
+ * limits and compaction are not inherited, because they could delete unprocessed records.
  */
 final class RetentionInheritance {
 
   /** Assumed if the brokers do not name theirs, so that a short input shortens nothing. */
   private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
+
+  private static final String SIZE_LIMIT = "retention.bytes";
+  private static final String CLEANUP = "cleanup.policy";
+  private static final String TIERED_STORAGE = "remote.storage.enable";
+
+  /** Keeps the Event short for a topic with many sources. */
+  private static final int MAX_NAMED_LIMITS = 4;
 
   private final PartialResults<String, Config> sources;
   private final long defaultMillis;
@@ -68,6 +78,11 @@ final class RetentionInheritance {
     return failuresOf(topic).flatMap(failure -> refusalOf(failure).stream()).findFirst();
   }
 
+  /** The warning for a new topic that keeps records for longer than the brokers' default. */
+  Optional<TopicWarning> growthWarningFor(RequiredTopic topic) {
+    return inheritedBy(topic).map(retention -> longerRetention(topic, retention));
+  }
+
   private static Optional<String> refusalOf(Exception failure) {
     return AdminErrorClassifier.refusalOf(
         failure, "DescribeConfigs", "DescribeConfigs on the input topics");
@@ -80,15 +95,66 @@ final class RetentionInheritance {
   /** The settings with which to create the topic. */
   Map<String, String> configOf(RequiredTopic topic) {
     var config = new HashMap<>(topic.config());
-    sourcesOf(topic)
+    inheritedBy(topic).ifPresent(retention -> config.put(TopicConfigs.RETENTION, retention));
+    return config;
+  }
+
+  /** The value of retention.ms; empty if the brokers' default is long enough. */
+  private Optional<String> inheritedBy(RequiredTopic topic) {
+    return sourcesOf(topic)
         .flatMap(source -> sources.of(source).flatMap(TopicConfigs::retentionMillis).stream())
         .max(Long::compare)
         .filter(millis -> millis > defaultMillis)
-        .ifPresent(
-            millis ->
-                config.put(
-                    TopicConfigs.RETENTION,
-                    millis == TopicConfigs.UNLIMITED ? "-1" : millis.toString()));
-    return config;
+        .map(millis -> millis == TopicConfigs.UNLIMITED ? "-1" : millis.toString());
+  }
+
+  private TopicWarning longerRetention(RequiredTopic topic, String retention) {
+    var limits = sourcesOf(topic).sorted().flatMap(source -> omittedLimits(topic, source)).toList();
+    int more = limits.size() - MAX_NAMED_LIMITS;
+    var omitted =
+        limits.stream()
+            .limit(MAX_NAMED_LIMITS)
+            .collect(
+                Collectors.joining(
+                    ", ",
+                    ". These limits were not inherited: ",
+                    more > 0 ? " and " + more + " more" : ""));
+    return new TopicWarning(
+        topic,
+        "RetentionInherited",
+        ("created with the input's retention, retention.ms=%s%s, instead of the brokers' default of"
+                + " %s%s. Check that the brokers have enough disk space, or set retention.ms or"
+                + " retention.bytes in spec.kafka.topics.config for new topics and with"
+                + " kafka-configs.sh for existing ones. A limit can delete unprocessed records")
+            .formatted(
+                retention,
+                retention.equals("-1") ? " (unlimited)" : "",
+                defaultMillis,
+                limits.isEmpty() ? "" : omitted));
+  }
+
+  /** The settings that limit the disk usage of {@code source}, but not that of the new topic. */
+  private Stream<String> omittedLimits(RequiredTopic topic, String source) {
+    return sources.of(source).stream()
+        .flatMap(config -> limitsOf(config).map(config::get))
+        // The brokers' defaults also apply to the new topic.
+        .filter(limit -> limit.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
+        .filter(limit -> !topic.config().containsKey(limit.name()))
+        .map(limit -> "%s=%s of %s".formatted(limit.name(), limit.value(), source));
+  }
+
+  private static Stream<String> limitsOf(Config config) {
+    var cleanup = TopicConfigs.text(config, CLEANUP);
+    var limits = Stream.<String>builder();
+    if (cleanup.contains("delete") && TopicConfigs.number(config, SIZE_LIMIT).orElse(-1L) >= 0) {
+      limits.add(SIZE_LIMIT);
+    }
+    if (cleanup.contains("compact")) {
+      limits.add(CLEANUP);
+    }
+    if (Boolean.parseBoolean(TopicConfigs.text(config, TIERED_STORAGE))) {
+      limits.add(TIERED_STORAGE);
+    }
+    return limits.build();
   }
 }

@@ -173,6 +173,7 @@ public record TopicProvisioner(Admin admin, Consumer<TopicWarning> warnings, Set
     retention
         .refusalFor(topic)
         .ifPresent(cause -> warnings.accept(TopicWarning.defaultRetention(topic, cause)));
+    retention.growthWarningFor(topic).ifPresent(warnings);
   }
 
   private static void recordFailure(

@@ -517,6 +517,51 @@ class TelemetryPollerTest {
   }
 
   @Test
+  void inheritedRetentionIsAnnouncedWithTheLimitsThatWereLeftOut() throws Exception {
+    create("capped", Map.of("retention.ms", "-1", "retention.bytes", "1073741824"));
+    create("keyed", Map.of("cleanup.policy", "compact", "retention.bytes", "1000000"));
+    create("long", Map.of("retention.ms", "2592000000"));
+    create("short", Map.of("retention.ms", "3600000", "retention.bytes", "1000000"));
+
+    telemetryPoller.watch(
+        managing(
+            "growing",
+            after("capped", "from-capped", Map.of()),
+            after("keyed", "from-keyed", Map.of()),
+            after("long", "from-long", Map.of()),
+            after("short", "from-short", Map.of()),
+            after("capped", "own-size", Map.of("retention.bytes", "5000000")),
+            after("capped", "own-time", Map.of("retention.ms", "-1"))));
+
+    seen("growing", window -> window.latest().partitions().size() == 6);
+    assertThat(setting("from-capped", "retention.bytes")).isEqualTo("-1");
+    assertThat(warnings)
+        .allSatisfy(
+            warning ->
+                assertThat(warning)
+                    .startsWith("growing RetentionInherited topic ")
+                    .contains("brokers' default of 604800000", "spec.kafka.topics.config"))
+        .satisfiesExactlyInAnyOrder(
+            capped ->
+                assertThat(capped)
+                    .contains(
+                        "from-capped:", "retention.ms=-1", "retention.bytes=1073741824 of capped"),
+            keyed ->
+                assertThat(keyed)
+                    .contains("from-keyed:", "cleanup.policy=compact of keyed")
+                    .doesNotContain("1000000"),
+            month ->
+                assertThat(month)
+                    .contains("from-long:", "retention.ms=2592000000")
+                    .doesNotContain("not inherited"),
+            sized -> assertThat(sized).contains("own-size:").doesNotContain("not inherited"));
+  }
+
+  private static RequiredTopic after(String source, String name, Map<String, String> config) {
+    return new RequiredTopic(name, 1, (short) 1, config, Growth.ALLOWED, List.of(source));
+  }
+
+  @Test
   void oldRecordsAndDeletedOffsetsAreFoundWithoutWorkers() throws Exception {
     create("aged", Map.of("retention.ms", "36000000"));
     try (var producer = producer("aged-1")) {
