@@ -13,12 +13,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 
 /**
- * Checks the operator's main promises with the chart and the images on a real Kubernetes. The class
+ * Kills a stateful worker three times on a real Kubernetes cluster with the chart and the images, and checks its settings, conditions and results. The class
  * is marked as concurrent so that {@link io.hamstring.e2e.SharedCores} runs it alone.
  */
 @Tag("slow")
 @Execution(CONCURRENT)
-class MissionTest {
+class StatefulWorkerKillTest {
 
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster();
 
@@ -28,7 +28,7 @@ class MissionTest {
 
   /** The stage dead-letters a record unless its state has counted every earlier record once. */
   private static final Manifest COUNTING =
-      Manifest.of("mission", 2)
+      Manifest.of("counting", 2)
           .withClass(SequenceStage.class)
           .withStage("replicas: 1, config: {role: first}")
           .withDeadLetters()
