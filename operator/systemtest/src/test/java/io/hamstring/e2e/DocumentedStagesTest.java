@@ -1,7 +1,9 @@
 package io.hamstring.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.spec.SpecResolver;
@@ -9,24 +11,20 @@ import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageTestDriver;
 import io.hamstring.stage.StatefulRecordProcessor;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles stages as the manual prints them, and checks what it says about their results. */
 class DocumentedStagesTest {
 
-  private static final String IMPORTS =
-      "import io.hamstring.stage.*; import java.nio.charset.*; import java.time.*; import java.util.*;\n";
   private static final Pattern EXPIRY_ROW =
       Pattern.compile("(?m)^\\| ([\\d-]+) ([\\d:]+) \\| (\\d+) \\|");
 
@@ -122,6 +120,24 @@ class DocumentedStagesTest {
     assertThat(result.rejectedRecords()).hasSize(2);
   }
 
+  @Test
+  void theStageWithAConfigReadsTheSettingOfThePage() throws Exception {
+    record Stage(String name, Map<String, Object> config) {}
+    var page = Files.readString(Path.of("../../operator/docs/writing-stages.md"));
+    var section = page.substring(page.indexOf("## Configuration and lifecycle"));
+    var yaml = section.split("```yaml\n", 2)[1].split("```", 2)[0];
+    var config = new YAMLMapper().readValue(yaml, Stage[].class)[0].config();
+    var processor = (RecordProcessor) compileFirstExample(section, "DropLarge");
+    var largest = "x".repeat(10_000);
+
+    var result = StageTestDriver.of(processor, config).process(largest, largest + "x");
+
+    assertThat(result.outputs()).map(output -> output.text()).containsExactly(largest);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> StageTestDriver.of(processor, Map.of()))
+        .withMessageContaining("config.maxBytes");
+  }
+
   private StageTestDriver<Void> merge(String page) throws Exception {
     var section = page.substring(page.indexOf("### Merge two topics"));
     return StageTestDriver.of((RecordProcessor) compileFirstExample(section, "Merge"));
@@ -147,16 +163,6 @@ class DocumentedStagesTest {
   }
 
   private Object compileFirstExample(String page, String name) throws Exception {
-    var example = page.split("```java\n", 2)[1].split("```", 2)[0];
-    var source = folder.resolve(name + ".java");
-    Files.writeString(source, IMPORTS + example);
-    var api = StatefulRecordProcessor.class.getProtectionDomain().getCodeSource().getLocation();
-    String[] arguments = {"-proc:none", "-cp", Path.of(api.toURI()).toString(), source.toString()};
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
-
-    URL[] classPath = {folder.toUri().toURL()};
-    try (var loader = new URLClassLoader(classPath, getClass().getClassLoader())) {
-      return loader.loadClass(name).getConstructor().newInstance();
-    }
+    return ExampleStages.compileFirst(page, name, folder);
   }
 }

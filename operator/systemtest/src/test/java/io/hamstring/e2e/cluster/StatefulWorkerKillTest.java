@@ -13,8 +13,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 
 /**
- * Kills a stateful worker three times on a real Kubernetes cluster with the chart and the images, and checks its settings, conditions and results. The class
- * is marked as concurrent so that {@link io.hamstring.e2e.SharedCores} runs it alone.
+ * Kills a stateful worker three times on a real Kubernetes cluster with the chart and the images,
+ * and checks its settings, conditions and results. The class is marked as concurrent so that {@link
+ * io.hamstring.e2e.SharedCores} runs it alone.
  */
 @Tag("slow")
 @Execution(CONCURRENT)

@@ -1,0 +1,37 @@
+package io.hamstring.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hamstring.stage.StatefulRecordProcessor;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.tools.ToolProvider;
+
+/** Compiles the Java stages that the manual prints. */
+final class ExampleStages {
+
+  private static final String IMPORTS =
+      "import io.hamstring.stage.*; import java.nio.charset.*; import java.time.*; import java.util.*;\n";
+
+  private ExampleStages() {}
+
+  /** Compiles the first Java block of {@code markdown} in {@code folder}, and instantiates it. */
+  static Object compileFirst(String markdown, String className, Path folder) throws Exception {
+    var example = markdown.split("```java\n", 2)[1].split("```", 2)[0];
+    var source = folder.resolve(className + ".java");
+    Files.writeString(source, IMPORTS + example);
+    var api = StatefulRecordProcessor.class.getProtectionDomain().getCodeSource().getLocation();
+    String[] arguments = {"-proc:none", "-cp", Path.of(api.toURI()).toString(), source.toString()};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+
+    URL[] classPath = {folder.toUri().toURL()};
+    try (var loader = new URLClassLoader(classPath, ExampleStages.class.getClassLoader())) {
+      var stage = loader.loadClass(className);
+      // A closed loader cannot load the stage's nested classes.
+      stage.getDeclaredClasses();
+      return stage.getConstructor().newInstance();
+    }
+  }
+}
