@@ -292,7 +292,10 @@ final class KafkaRules {
               + " grant Describe. The workers then continue without a restart",
           StageEvidence.listed(missing));
     }
-    var waiting = evidence.recoveringFrom(FailureKind.TOPIC_MISSING);
+    var waiting =
+        evidence.recoveringFrom(FailureKind.TOPIC_MISSING).stream()
+            .filter(report -> !evidence.window().topicCreation().outdates(report))
+            .toList();
     if (!waiting.isEmpty()) {
       return evidence.alertOf(
           waiting,

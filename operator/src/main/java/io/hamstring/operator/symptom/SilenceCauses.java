@@ -61,7 +61,13 @@ final class SilenceCauses {
         .or(() -> failureWithoutCommit(evidence).filter(last -> evidence.waits().isEmpty()))
         .filter(failure -> symptomOf(evidence, failure).isPresent())
         .filter(
-            failure -> refusedWorkers(evidence).noneMatch(one -> one.pod().equals(failure.pod())));
+            failure ->
+                Stream.concat(refusedWorkers(evidence), unawareOfNewTopic(evidence))
+                    .noneMatch(one -> one.pod().equals(failure.pod())));
+  }
+
+  private static Stream<WorkerReport> unawareOfNewTopic(StageEvidence evidence) {
+    return evidence.freshReports().stream().filter(evidence.window().topicCreation()::outdates);
   }
 
   private static Stream<WorkerReport> refusedWorkers(StageEvidence evidence) {
@@ -124,6 +130,7 @@ final class SilenceCauses {
     // A refusal precedes the recovery that it causes, because no restart helps against it.
     return problem(
             evidence, refusedWorkers(evidence), WorkerProblem.Kind.TRANSACTION_REFUSED::equals)
+        .or(() -> pendingTopicRetry(evidence))
         .or(() -> runningRecovery(evidence))
         .or(
             () ->
@@ -143,6 +150,16 @@ final class SilenceCauses {
             () ->
                 "The workers report no error; inspect them with %s"
                     .formatted(evidence.stage().logsCommand(reports.get(0).pod())));
+  }
+
+  private static Optional<String> pendingTopicRetry(StageEvidence evidence) {
+    return unawareOfNewTopic(evidence)
+        .findFirst()
+        .map(
+            report ->
+                report.pod()
+                    + " has not retried since the operator created the missing topic; wait for"
+                    + " its backoff, which lasts up to about five minutes");
   }
 
   private static Optional<String> runningRecovery(StageEvidence evidence) {

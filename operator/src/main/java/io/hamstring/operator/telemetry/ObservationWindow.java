@@ -35,7 +35,8 @@ public record ObservationWindow(
     KafkaHistory kafka,
     boolean needsChangelog,
     MembershipHistory memberships,
-    BacklogHistory backlog) {
+    BacklogHistory backlog,
+    TopicCreation topicCreation) {
 
   static final int MAX_SAMPLES = 60;
   private static final int MAX_RECOVERIES = 200;
@@ -61,7 +62,8 @@ public record ObservationWindow(
             KafkaHistory.of(memory),
             memory.needsChangelog(),
             MembershipHistory.of(memory),
-            BacklogHistory.EMPTY)
+            BacklogHistory.EMPTY,
+            TopicCreation.NONE)
         .plus(span, observation);
   }
 
@@ -109,7 +111,8 @@ public record ObservationWindow(
         kafka.plus(current),
         observation.origins().needsChangelog().orElse(needsChangelog),
         memberships.plus(earlier, completed, recent, span),
-        backlog.plus(observation));
+        backlog.plus(observation),
+        topicCreation.plus(current));
   }
 
   /** A newer report of a recovery replaces the earlier one, because its cause may have changed. */
@@ -167,7 +170,8 @@ public record ObservationWindow(
         kafka,
         needsChangelog,
         memberships,
-        keepsBacklog ? backlog : BacklogHistory.EMPTY);
+        keepsBacklog ? backlog : BacklogHistory.EMPTY,
+        topicCreation);
   }
 
   public Duration observedDuration() {

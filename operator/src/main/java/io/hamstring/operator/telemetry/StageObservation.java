@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param offsetReset where a group without committed offsets starts
  * @param partitions offsets of the known input partitions
  * @param topicProblems problems of input and output topics, by topic
+ * @param hasCreatedTopics whether the operator created one of these topics in this poll
  * @param missingPermissions Kafka permissions that the operator needs to poll the stage
  * @param fencing result of the last check for dead workers before this poll
  * @param unavailableFeatures what the operator cannot do, because Kafka lacks or forbids a call
@@ -34,6 +35,7 @@ public record StageObservation(
     SortedMap<Partition, PartitionOffsets> partitions,
     OffsetOrigins origins,
     SortedMap<String, TopicProblem> topicProblems,
+    boolean hasCreatedTopics,
     List<String> missingPermissions,
     GroupMembers group,
     List<WorkerObservation> workers,
@@ -52,6 +54,7 @@ public record StageObservation(
         partitions,
         origins,
         topicProblems,
+        hasCreatedTopics,
         missingPermissions,
         group,
         newWorkers,

@@ -263,6 +263,7 @@ final class StageSnapshots {
             partitions,
             OffsetOrigins.UNKNOWN,
             new TreeMap<>(),
+            false,
             List.of(),
             groupKnown ? GroupMembers.of(members) : GroupMembers.unknown("no answer in time"),
             workers,

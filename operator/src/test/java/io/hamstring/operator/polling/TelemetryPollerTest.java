@@ -206,6 +206,7 @@ class TelemetryPollerTest {
         .containsExactly(new Partition("made", 0), new Partition("made", 1));
     assertThat(describe("made").partitions().get(0).replicas()).hasSize(1);
     assertThat(createdInputs).containsExactly("made");
+    assertThat(seen.topicCreation().at()).isNotNull();
     assertThat(warnings)
         .singleElement()
         .asString()
@@ -227,7 +228,8 @@ class TelemetryPollerTest {
         pipeline("made", cluster(), OffsetReset.EARLIEST, List.of("made"), List.of("made")));
     telemetryPoller.watch(
         pipeline("other", cluster(), OffsetReset.EARLIEST, List.of(), List.of("made")));
-    seen("other", window -> window.latest().lag().isComplete());
+    var other = seen("other", window -> window.latest().lag().isComplete());
+    assertThat(other.topicCreation().at()).isNull();
     assertThat(describe("made").partitions()).hasSize(4);
   }
 

@@ -132,6 +132,7 @@ class ObservationWindowTest {
             StageObservations.at(0).partition(0, 5, 5).partition(1, -1, 50).build().partitions(),
             OffsetOrigins.UNKNOWN,
             new TreeMap<>(),
+            false,
             List.of(),
             GroupMembers.of(List.of()),
             List.of(),

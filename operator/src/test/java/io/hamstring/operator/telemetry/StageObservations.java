@@ -46,6 +46,7 @@ public final class StageObservations {
   private ClusterConnectivity cluster = ClusterConnectivity.REACHABLE;
   private StageTransactions transactions = StageTransactions.NONE;
   private FencingStatus fencing = FencingStatus.NOTHING_FOUND;
+  private boolean hasCreatedTopics;
 
   private StageObservations(Instant at) {
     this.at = at;
@@ -119,6 +120,11 @@ public final class StageObservations {
     return this;
   }
 
+  public StageObservations creatingTopics() {
+    hasCreatedTopics = true;
+    return this;
+  }
+
   public StageObservations missingTopic(String topic) {
     return topicProblem(topic, TopicProblem.Kind.MISSING, "does not exist");
   }
@@ -186,6 +192,7 @@ public final class StageObservations {
         partitions,
         origins,
         problems,
+        hasCreatedTopics,
         refusals,
         GroupMembers.of(members),
         workers,
@@ -265,6 +272,18 @@ public final class StageObservations {
     public Report recovering(FailureKind cause, long since, String detail) {
       recoveryInProgress =
           new RecoveryInProgress(cause, detail, List.of("BackOff"), 4, T0.plusSeconds(since));
+      return this;
+    }
+
+    /** The worker has failed to find a topic so many times in a row. */
+    public Report missingTopic(long since, int attempt) {
+      recoveryInProgress =
+          new RecoveryInProgress(
+              FailureKind.TOPIC_MISSING,
+              "no input topic exists",
+              List.of("BackOff"),
+              attempt,
+              T0.plusSeconds(since));
       return this;
     }
 

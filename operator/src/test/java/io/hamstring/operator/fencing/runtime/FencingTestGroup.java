@@ -290,6 +290,7 @@ final class FencingTestGroup implements AutoCloseable {
                     partitionOffsets)),
             OffsetOrigins.UNKNOWN,
             new TreeMap<>(),
+            false,
             List.of(),
             members(description),
             Stream.of("a", "b")

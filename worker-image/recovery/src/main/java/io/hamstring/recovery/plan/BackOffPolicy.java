@@ -21,10 +21,14 @@ public record BackOffPolicy(Duration first, Duration max, Duration slowFirst, Du
 
   private static final double JITTER = 0.25;
 
-  private enum Pace {
+  /** A missing topic is often being created, as when a pipeline has just been applied. */
+  private static final Duration FIRST_FOR_TOPIC = Duration.ofSeconds(1);
+
+  enum Pace {
     AT_ONCE,
     FIRST_AT_ONCE,
     ORDINARY,
+    QUICK_THEN_SLOW,
     SLOW
   }
 
@@ -38,21 +42,19 @@ public record BackOffPolicy(Duration first, Duration max, Duration slowFirst, Du
       case FIRST_AT_ONCE ->
           attempt == 1 ? Duration.ZERO : exponential(first, max, attempt - 1, random);
       case ORDINARY -> exponential(first, max, attempt, random);
+      case QUICK_THEN_SLOW -> exponential(FIRST_FOR_TOPIC, slowMax, attempt, random);
       case SLOW -> exponential(slowFirst, slowMax, attempt, random);
     };
   }
 
-  static boolean isSlow(FailureKind kind) {
-    return paceOf(kind) == Pace.SLOW;
-  }
-
-  private static Pace paceOf(FailureKind kind) {
+  static Pace paceOf(FailureKind kind) {
     return switch (kind) {
       case STALE_BATCH, OFFSETS_LOST, COMMIT_REFUSED, RECORD_REJECTED -> Pace.AT_ONCE;
       // Opening a new client usually solves it; wait only if it did not.
       case MEMBERSHIP_LOST, ASSIGNOR_REFUSED, PRODUCER_LOST, TOPIC_RECREATED -> Pace.FIRST_AT_ONCE;
       case TRANSPORT_LOST, COMMIT_IN_DOUBT, PROCESSOR_UNAVAILABLE -> Pace.ORDINARY;
-      case INSTANCE_FENCED, NOT_AUTHORIZED, MISCONFIGURED, TOPIC_MISSING -> Pace.SLOW;
+      case TOPIC_MISSING -> Pace.QUICK_THEN_SLOW;
+      case INSTANCE_FENCED, NOT_AUTHORIZED, MISCONFIGURED -> Pace.SLOW;
     };
   }
 

@@ -53,6 +53,7 @@ public record RecoveryCore(BackOffPolicy backOff) {
     private OngoingRecovery awaitingPartitions;
     private int attempts;
     private int slowAttempts;
+    private int topicAttempts;
     private Moment stableSince;
     private List<Moment> lostProducers;
     private boolean joinsGroup;
@@ -65,6 +66,7 @@ public record RecoveryCore(BackOffPolicy backOff) {
       awaitingPartitions = state.awaitingPartitions();
       attempts = state.attempts();
       slowAttempts = state.slowAttempts();
+      topicAttempts = state.topicAttempts();
       stableSince = state.stableSince();
       lostProducers = state.lostProducers();
       joinsGroup = state.joinsGroup();
@@ -78,6 +80,7 @@ public record RecoveryCore(BackOffPolicy backOff) {
               awaitingPartitions,
               attempts,
               slowAttempts,
+              topicAttempts,
               stableSince,
               lostProducers,
               joinsGroup);
@@ -267,8 +270,15 @@ public record RecoveryCore(BackOffPolicy backOff) {
     private Duration nextDelay(FailureKind kind, int attempt, double random) {
       if (attempt == 1) {
         slowAttempts = 0;
+        topicAttempts = 0;
       }
-      return backOff.delay(kind, BackOffPolicy.isSlow(kind) ? ++slowAttempts : attempt, random);
+      int ofItsPace =
+          switch (BackOffPolicy.paceOf(kind)) {
+            case SLOW -> ++slowAttempts;
+            case QUICK_THEN_SLOW -> ++topicAttempts;
+            case AT_ONCE, FIRST_AT_ONCE, ORDINARY -> attempt;
+          };
+      return backOff.delay(kind, ofItsPace, random);
     }
 
     private boolean losesManyProducers(Moment now) {

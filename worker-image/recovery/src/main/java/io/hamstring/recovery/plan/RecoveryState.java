@@ -11,6 +11,7 @@ import java.util.Optional;
  *     yet, or null
  * @param attempts consecutive recoveries without a commit between them
  * @param slowAttempts how many of them had the slow back-off
+ * @param topicAttempts how many of them were caused by a missing topic
  * @param stableSince when the last plan ended, or null
  * @param lostProducers when the last producers were lost, oldest first
  * @param joinsGroup whether plans end with the worker in its group, or as a standby
@@ -21,6 +22,7 @@ public record RecoveryState(
     OngoingRecovery awaitingPartitions,
     int attempts,
     int slowAttempts,
+    int topicAttempts,
     Moment stableSince,
     List<Moment> lostProducers,
     boolean joinsGroup) {
@@ -31,7 +33,7 @@ public record RecoveryState(
    * @param joinsGroup whether it joins its group at once, or becomes a standby
    */
   public static RecoveryState initial(boolean joinsGroup) {
-    return new RecoveryState(OpenClients.NONE, null, null, 0, 0, null, List.of(), joinsGroup);
+    return new RecoveryState(OpenClients.NONE, null, null, 0, 0, 0, null, List.of(), joinsGroup);
   }
 
   public Optional<OngoingRecovery> ongoing() {

@@ -121,7 +121,7 @@ class OutagesTest {
 
     assertThat(recovering.cause()).isEqualTo(FailureKind.TOPIC_MISSING);
     assertThat(recovering.detail()).contains(Scenario.IN);
-    assertThat(recovering.attempt()).isLessThan(5);
+    assertThat(recovering.attempt()).as("the delay doubles from one second").isBetween(6, 8);
     scenario.runUntil(() -> scenario.outputs().contains("a"));
   }
 

@@ -371,7 +371,7 @@ class RecoveryCoreTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"INSTANCE_FENCED", "NOT_AUTHORIZED", "MISCONFIGURED", "TOPIC_MISSING"})
+  @EnumSource(names = {"INSTANCE_FENCED", "NOT_AUTHORIZED", "MISCONFIGURED"})
   void attemptsOfAnOutageDoNotLengthenTheSlowDelay(FailureKind kind) {
     longOutage();
 
@@ -380,6 +380,27 @@ class RecoveryCoreTest {
     stepFails(FailureKind.TRANSPORT_LOST);
     stepFails(kind);
     assertThat(state.recovery().delay()).hasSeconds(60);
+  }
+
+  @Test
+  void aMissingTopicIsRetriedWithinSecondsAtFirstAlsoAfterAnOutage() {
+    longOutage();
+
+    for (int seconds : new int[] {1, 2, 4, 8, 16, 32, 64, 128, 256, 300}) {
+      stepFails(FailureKind.TOPIC_MISSING);
+      assertThat(state.recovery().delay()).hasSeconds(seconds);
+    }
+  }
+
+  @Test
+  void missingTopicsAndFailedLoginsKeepTheirOwnPace() {
+    longOutage();
+
+    stepFails(FailureKind.TOPIC_MISSING);
+    stepFails(FailureKind.NOT_AUTHORIZED);
+    assertThat(state.recovery().delay()).hasSeconds(30);
+    stepFails(FailureKind.TOPIC_MISSING);
+    assertThat(state.recovery().delay()).hasSeconds(2);
   }
 
   @Test

@@ -1,0 +1,53 @@
+package io.hamstring.operator.telemetry;
+
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerReport;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The operator's latest creation of a stage's topics. A worker keeps reporting a missing topic
+ * during its backoff, so its report counts only after another attempt.
+ *
+ * @param at the time of the poll that created a topic, or null if none did
+ * @param outdatedAttempts per worker process, the attempt in its first report after that poll, or
+ *     {@link #NO_ATTEMPT} once the process has moved on. The report of that poll itself is too
+ *     early, because the worker can fail once more before the topic exists
+ */
+public record TopicCreation(Instant at, Map<String, Integer> outdatedAttempts) {
+
+  static final TopicCreation NONE = new TopicCreation(null, Map.of());
+
+  private static final int NO_ATTEMPT = -1;
+
+  TopicCreation plus(StageObservation observation) {
+    if (observation.hasCreatedTopics()) {
+      return new TopicCreation(observation.at(), Map.of());
+    }
+    if (at == null) {
+      return this;
+    }
+    var attempts = new HashMap<String, Integer>();
+    for (var worker : observation.workers()) {
+      var report = worker.report();
+      if (report != null
+          && (worker.hasNewReport() || outdatedAttempts.containsKey(report.processId()))) {
+        attempts.put(
+            report.processId(), outdates(report) ? report.recovery().attempt() : NO_ATTEMPT);
+      }
+    }
+    return new TopicCreation(at, Map.copyOf(attempts));
+  }
+
+  /** Whether the worker reports a missing topic, but may have looked for it before its creation. */
+  public boolean outdates(WorkerReport report) {
+    var recovery = report.recovery();
+    return at != null
+        && recovery != null
+        && recovery.cause() == FailureKind.TOPIC_MISSING
+        && !report.startedAt().isAfter(at)
+        && outdatedAttempts.getOrDefault(report.processId(), recovery.attempt())
+            == recovery.attempt();
+  }
+}
