@@ -209,6 +209,7 @@ final class SilenceCauses {
       case DEAD_LETTERS_REFUSED, DEAD_LETTERS_WITHOUT_BODY ->
           "%s cannot reprocess dead letters: %s; see status.replays".formatted(pod, detail);
       // These details end with the worker's own remedy.
+      case LOOKUP_TABLE -> quote + detailsIn(SymptomType.PARTITION_STALLED);
       case NO_RECORD_SUCCEEDS -> quote + detailsIn(SymptomType.PROCESSOR_UNAVAILABLE);
       case DATABASE_AHEAD -> quote + detailsIn(SymptomType.DATA_LOSS);
       case TRANSACTION_NOT_ENDED -> quote + detailsIn(SymptomType.BLOCKED_BY_TRANSACTION);

@@ -162,7 +162,7 @@ record StageEvidence(
       case OPEN_TRANSACTION -> SymptomType.BLOCKED_BY_TRANSACTION;
       case PROCESSOR -> SymptomType.PROCESSOR_UNAVAILABLE;
       case STATE -> SymptomType.STATE_DEGRADED;
-      case LEADER, UNKNOWN -> SymptomType.PARTITION_STALLED;
+      case LEADER, LOOKUP_TABLE, UNKNOWN -> SymptomType.PARTITION_STALLED;
     };
   }
 

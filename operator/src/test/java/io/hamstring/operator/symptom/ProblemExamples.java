@@ -113,6 +113,7 @@ final class ProblemExamples {
         Set.of(
             WorkerProblem.Kind.NO_RECORD_SUCCEEDS,
             WorkerProblem.Kind.DATABASE_AHEAD,
+            WorkerProblem.Kind.LOOKUP_TABLE,
             WorkerProblem.Kind.TRANSACTION_NOT_ENDED);
     for (var kind : WorkerProblem.Kind.values()) {
       var problem = new WorkerProblem(kind, withAction.contains(kind) ? ADVICE : ERROR, T0);

@@ -9,6 +9,7 @@ import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.Destinations;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.Partition;
@@ -187,7 +188,12 @@ public class FormatProcessor<S> implements StageProcessor<S> {
 
   @Override
   public void init(StageContext context) {
-    stage.init(context);
+    init(context, LookupTables.NONE);
+  }
+
+  @Override
+  public void init(StageContext context, LookupTables tables) {
+    stage.init(context, tables);
   }
 
   @Override

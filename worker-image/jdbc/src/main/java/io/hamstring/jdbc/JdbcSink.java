@@ -6,6 +6,7 @@ import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.Partition;
@@ -196,6 +197,11 @@ public final class JdbcSink implements OffsetStoringProcessor {
 
   @Override
   public void init(StageContext context) {
+    init(context, LookupTables.NONE);
+  }
+
+  @Override
+  public void init(StageContext context, LookupTables lookupTables) {
     if (!context.outputTopics().isEmpty()) {
       throw new IllegalArgumentException(
           "a stage that writes to a database has no output topics; remove "
@@ -205,9 +211,10 @@ public final class JdbcSink implements OffsetStoringProcessor {
       tracing = context.observer();
       // Unlike NONE, this keeps a record writer's own writeBatch unused, as with any observer.
       RecordObserver traced = RecordObserver.NONE::observe;
-      writer.init(new StageContext(context.stage(), List.of(), context.config(), traced));
+      writer.init(
+          new StageContext(context.stage(), List.of(), context.config(), traced), lookupTables);
     } else {
-      writer.init(context);
+      writer.init(context, lookupTables);
     }
   }
 

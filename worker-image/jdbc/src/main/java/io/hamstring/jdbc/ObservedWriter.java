@@ -1,6 +1,7 @@
 package io.hamstring.jdbc;
 
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.RecordObserver;
 import io.hamstring.stage.StageContext;
 import java.sql.Connection;
@@ -36,8 +37,13 @@ final class ObservedWriter implements JdbcRecordWriter {
 
   @Override
   public void init(StageContext context) {
+    init(context, LookupTables.NONE);
+  }
+
+  @Override
+  public void init(StageContext context, LookupTables tables) {
     observer = context.observer();
-    writer.init(context);
+    writer.init(context, tables);
   }
 
   @Override

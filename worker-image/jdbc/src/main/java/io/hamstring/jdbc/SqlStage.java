@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.Partition;
@@ -36,7 +37,12 @@ final class SqlStage implements OffsetStoringProcessor {
 
   @Override
   public void init(StageContext context) {
-    sink.init(context);
+    init(context, LookupTables.NONE);
+  }
+
+  @Override
+  public void init(StageContext context, LookupTables tables) {
+    sink.init(context, tables);
   }
 
   /** A wrong statement is reported before the first record arrives. */

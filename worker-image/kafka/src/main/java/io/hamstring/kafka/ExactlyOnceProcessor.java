@@ -7,6 +7,7 @@ import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.FormatSettings;
+import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
@@ -32,6 +33,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +134,7 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     private final String group;
     private List<String> inputs = List.of();
     private List<String> outputs = List.of();
+    private final List<LookupTableSettings> lookupTables = new ArrayList<>();
     private Map<String, String> defaultProperties = Map.of();
     private Map<String, String> properties = Map.of();
     private GroupProtocol protocol = GroupProtocol.CLASSIC;
@@ -163,6 +166,29 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     /** The topics to write. */
     public Builder to(String... topics) {
       outputs = List.of(topics);
+      return this;
+    }
+
+    /** Adds a lookup table that is named after its topic. */
+    public Builder lookupTable(String topic) {
+      return lookupTable(topic, topic);
+    }
+
+    /**
+     * Adds a {@link io.hamstring.stage.LookupTable}, which the processor receives in {@code init}.
+     * Each instance loads the whole topic into memory before it takes partitions. Tables and state
+     * stores together can use a quarter of the heap.
+     */
+    public Builder lookupTable(String name, String topic) {
+      if (name == null || name.isBlank() || topic == null || topic.isBlank()) {
+        throw new IllegalArgumentException("lookupTable(...) needs a name and a topic");
+      }
+      if (lookupTables.stream().anyMatch(table -> table.name().equals(name))) {
+        throw new IllegalArgumentException(
+            "lookupTable(...) was called twice for %s; give each table its own name"
+                .formatted(name));
+      }
+      lookupTables.add(new LookupTableSettings(name, topic));
       return this;
     }
 
@@ -481,7 +507,8 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
               oldestFirst,
               onStateMismatch,
               StateMemory.DEFAULT,
-              FormatSettings.NONE),
+              FormatSettings.NONE,
+              lookupTables),
           clients.kafka(),
           clients.timeouts(),
           BatchSettings.defaults().with(groupCommit),

@@ -215,9 +215,14 @@ public final class RecordOutput {
 
     @Override
     public void init(StageContext context) {
+      init(context, LookupTables.NONE);
+    }
+
+    @Override
+    public void init(StageContext context, LookupTables tables) {
       outputTopics = context.outputTopics();
       observer = context.observer();
-      processor.init(context);
+      processor.init(context, tables);
     }
 
     @Override

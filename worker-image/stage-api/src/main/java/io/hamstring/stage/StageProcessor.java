@@ -30,6 +30,14 @@ public interface StageProcessor<S> extends AutoCloseable {
   default void init(StageContext context) {}
 
   /**
+   * Override this method instead of {@link #init(StageContext)} to use lookup tables. By default,
+   * it calls that method. The tables are loaded later, so they cannot be read here.
+   */
+  default void init(StageContext context, LookupTables tables) {
+    init(context);
+  }
+
+  /**
    * Processes a batch.
    *
    * @param state state after the previous batch, or {@link #initialState()}

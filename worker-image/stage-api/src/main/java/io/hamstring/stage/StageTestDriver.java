@@ -59,6 +59,7 @@ public final class StageTestDriver<S> {
     private final AtomicReference<String> lostResult = new AtomicReference<>();
     private final CallGuard guard = new CallGuard(lostResult::set);
     private final UnexpectedExceptionLog exceptions = new UnexpectedExceptionLog();
+    private final TestTables tables = new TestTables();
     private Duration clock = Duration.ZERO;
     private int changelogLimit = OutputCheck.MAX_RECORD_BYTES;
     private boolean checksRepetition = true;
@@ -83,8 +84,9 @@ public final class StageTestDriver<S> {
 
   private static <S> StageTestDriver<S> start(
       StageProcessor<S> processor, StageContext context, OutputCheck outputCheck) {
-    processor.init(context);
-    var driver = new StageTestDriver<>(new Worker<S>(outputCheck), processor, INPUT);
+    var worker = new Worker<S>(outputCheck);
+    worker.tables.initialize(tables -> processor.init(context, tables));
+    var driver = new StageTestDriver<>(worker, processor, INPUT);
     driver.worker.inputs.put(INPUT, driver);
     return driver;
   }
@@ -171,6 +173,25 @@ public final class StageTestDriver<S> {
   public StageTestDriver<S> withChangelogLimit(int maxRecordBytes) {
     worker.changelogLimit = maxRecordBytes;
     return this;
+  }
+
+  /**
+   * Sets a row of a {@link LookupTable}, for all inputs. A null value deletes the row. Tables start
+   * empty, and keep their rows across a {@link #restart}.
+   */
+  public StageTestDriver<S> putRow(String table, String key, String value) {
+    return putBinaryRow(table, bytes(key), bytes(value));
+  }
+
+  /** Like {@link #putRow}, for keys and values that are not text. */
+  public StageTestDriver<S> putBinaryRow(String table, byte[] key, byte[] value) {
+    worker.tables.put(table, key, value);
+    return this;
+  }
+
+  /** Deletes a row of a {@link LookupTable}, as a tombstone does. */
+  public StageTestDriver<S> deleteRow(String table, String key) {
+    return putRow(table, key, null);
   }
 
   /**

@@ -17,9 +17,14 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
 
   @Override
   public void init(StageContext context) {
+    init(context, LookupTables.NONE);
+  }
+
+  @Override
+  public void init(StageContext context, LookupTables tables) {
     outputTopics = context.outputTopics();
     observer = context.observer();
-    processor.init(context);
+    processor.init(context, tables);
   }
 
   @Override

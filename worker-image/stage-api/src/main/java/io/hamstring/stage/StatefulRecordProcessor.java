@@ -21,6 +21,14 @@ public interface StatefulRecordProcessor extends AutoCloseable {
    */
   default void init(StageContext context) {}
 
+  /**
+   * Override this method instead of {@link #init(StageContext)} to use lookup tables. By default,
+   * it calls that method. The tables are loaded later, so they cannot be read here.
+   */
+  default void init(StageContext context, LookupTables tables) {
+    init(context);
+  }
+
   /** Releases the resources of the stage. */
   @Override
   default void close() {}

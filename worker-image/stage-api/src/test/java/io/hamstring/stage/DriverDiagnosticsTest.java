@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
+import java.time.LocalDate;
 import java.util.UUID;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
@@ -46,6 +47,23 @@ class DriverDiagnosticsTest {
         .containsOnlyOnce("NumberFormatException: ")
         .containsOnlyOnce("ArithmeticException")
         .contains("input-0-0", "DriverDiagnosticsTest.java:");
+  }
+
+  @Test
+  void anExceptionFromDeepInALibraryTakesAFewLines() throws Exception {
+    var driver =
+        StageTestDriver.of(
+            (record, output) -> {
+              try {
+                LocalDate.parse(record.text());
+              } catch (RuntimeException malformed) {
+                throw new IllegalStateException("no date", malformed);
+              }
+            });
+    assertThat(driver.process("x").rejectedRecords()).hasSize(1);
+    assertThat(logged().lines()).hasSizeLessThan(10);
+    assertThat(logged())
+        .contains("no date", "DateTimeParseException", "DriverDiagnosticsTest.java:");
   }
 
   @Test

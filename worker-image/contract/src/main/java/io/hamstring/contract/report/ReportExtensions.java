@@ -7,14 +7,24 @@ package io.hamstring.contract.report;
  *
  * @param stateUsage null for a stateless stage
  * @param failedRecord the latest record on which the running canary trial failed
+ * @param lookup null for a stage without lookup tables
  */
-public record ReportExtensions(StateUsage stateUsage, FailedRecord failedRecord) {
+public record ReportExtensions(
+    StateUsage stateUsage, FailedRecord failedRecord, LookupReport lookup) {
 
   public static final String FIELD = "extensions";
 
-  public static final ReportExtensions NONE = new ReportExtensions(null, null);
+  public static final ReportExtensions NONE = new ReportExtensions(null, null, null);
+
+  public ReportExtensions(StateUsage stateUsage, FailedRecord failedRecord) {
+    this(stateUsage, failedRecord, null);
+  }
+
+  public ReportExtensions withLookup(LookupReport tables) {
+    return new ReportExtensions(stateUsage, failedRecord, tables);
+  }
 
   public ReportExtensions withFailedRecord(FailedRecord record) {
-    return new ReportExtensions(stateUsage, record);
+    return new ReportExtensions(stateUsage, record, lookup);
   }
 }

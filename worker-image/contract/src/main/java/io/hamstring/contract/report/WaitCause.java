@@ -26,7 +26,19 @@ public enum WaitCause {
    * The changelog does not match the committed offset. A person decides whether the state is kept
    * or discarded.
    */
-  STATE_MISMATCH(WaitReason.LEADER);
+  STATE_MISMATCH(WaitReason.LEADER),
+  /** A lookup table is being loaded, or its reader is catching up with new rows. */
+  TABLE_LOADING(WaitReason.LEADER),
+  /** The topic of a lookup table does not exist. */
+  TABLE_MISSING(WaitReason.LEADER),
+  /** The worker is not authorized to describe or read the topic of a lookup table. */
+  TABLE_FORBIDDEN(WaitReason.LEADER),
+  /** A lookup table does not fit into the worker's memory. */
+  TABLE_TOO_LARGE(WaitReason.LEADER),
+  /** A partition of a lookup table has no leader, or cannot be read for another reason. */
+  TABLE_UNAVAILABLE(WaitReason.LEADER),
+  /** An open transaction in the topic of a lookup table hides rows that may precede the input. */
+  TABLE_OPEN_TRANSACTION(WaitReason.LEADER);
 
   private final WaitReason nearestReason;
 

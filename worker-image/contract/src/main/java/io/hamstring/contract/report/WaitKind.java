@@ -16,6 +16,7 @@ public enum WaitKind {
   /** The worker cannot run the stage, or cannot read the records. */
   PROCESSOR,
   STATE,
+  LOOKUP_TABLE,
   /** The report has a reason that this version does not know. */
   UNKNOWN;
 
@@ -26,6 +27,13 @@ public enum WaitKind {
         case UNDECIDED -> UNDECIDED_RECORD;
         case UNREADABLE_RECORDS, STAGE_FAULT -> PROCESSOR;
         case UNPROVEN_STATE, STATE_CHANGELOG, STATE_RESTORE, STATE_MEMORY, STATE_MISMATCH -> STATE;
+        case TABLE_LOADING,
+            TABLE_MISSING,
+            TABLE_FORBIDDEN,
+            TABLE_TOO_LARGE,
+            TABLE_UNAVAILABLE,
+            TABLE_OPEN_TRANSACTION ->
+            LOOKUP_TABLE;
       };
     }
     if (wait.reason() == null) {

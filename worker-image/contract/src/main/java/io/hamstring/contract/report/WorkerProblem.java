@@ -55,6 +55,10 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      * as {@code TRANSACTION_ABORTABLE}. The worker recovers as from an outage, although Kafka is
      * reachable. It ends with the next commit, or with a write that fails in another way.
      */
-    TRANSACTION_REFUSED
+    TRANSACTION_REFUSED,
+    /**
+     * The worker waits for a lookup table. The detail names the table, the cause and the remedy.
+     */
+    LOOKUP_TABLE
   }
 }

@@ -34,6 +34,7 @@ public final class WorkerConfigFormat {
 
   private static final String SIDECAR = "sidecar";
   private static final String SCHEMA_REGISTRY = "schema_registry";
+  private static final String LOOKUP_TABLES = "lookup_tables";
   private static final Duration MILLI = Duration.ofMillis(1);
 
   private WorkerConfigFormat() {}
@@ -72,7 +73,7 @@ public final class WorkerConfigFormat {
             "name",
             stage.name(),
             "type",
-            typeName(stage.type(), stage.formats()),
+            typeName(stage.type(), stage.formats(), stage.lookupTables()),
             "topic_name",
             stage.topicName(),
             "group",
@@ -97,6 +98,12 @@ public final class WorkerConfigFormat {
             stage.stateMemory().isRaised() ? stage.stateMemory().percent() : null,
             SCHEMA_REGISTRY,
             stage.formats().usesRegistry() ? stage.formats().toDocument() : null,
+            LOOKUP_TABLES,
+            stage.lookupTables().isEmpty()
+                ? null
+                : stage.lookupTables().stream()
+                    .map(table -> ordered("name", table.name(), "topic", table.topic()))
+                    .toList(),
             "on_poison",
             ordered(
                 "max_attempts",
@@ -248,10 +255,20 @@ public final class WorkerConfigFormat {
         stage.has(SCHEMA_REGISTRY)
             ? FormatSettings.parse(stage.section(SCHEMA_REGISTRY))
             : FormatSettings.NONE;
+    var tables =
+        stage.sections(LOOKUP_TABLES).stream()
+            .map(
+                table ->
+                    new LookupTableSettings(
+                        table.requiredText("name"), table.requiredText("topic")))
+            .toList();
     return new Stage(
         name,
         stage.choice(
-            "type", List.of(StageType.values()), type -> typeName(type, formats), StageType.CUSTOM),
+            "type",
+            List.of(StageType.values()),
+            type -> typeName(type, formats, tables),
+            StageType.CUSTOM),
         stage.text("topic_name", name),
         stage.requiredText("group"),
         inputs,
@@ -279,14 +296,23 @@ public final class WorkerConfigFormat {
         stage.flag("oldest_first", false),
         null,
         stateMemory(stage),
-        formats);
+        formats,
+        tables);
   }
 
   /**
    * Workers ignore unknown keys, so an image that is too old for a registry would write JSON into a
-   * topic of Avro, and one that lacks a mapping would write other keys. It refuses to start with an
-   * unknown type.
+   * topic of Avro, and one that lacks a mapping would write other keys. One that is too old for
+   * lookup tables would run without them. It refuses to start with an unknown type.
    */
+  private static String typeName(
+      StageType type, FormatSettings formats, List<LookupTableSettings> tables) {
+    return typeName(type, formats)
+        + (tables.isEmpty()
+            ? ""
+            : " with lookup tables (requires a worker image of 0.7.0 or later)");
+  }
+
   private static String typeName(StageType type, FormatSettings formats) {
     if (!formats.usesRegistry()) {
       return type.id();

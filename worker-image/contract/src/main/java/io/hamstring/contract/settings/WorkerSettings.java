@@ -168,7 +168,8 @@ public record WorkerSettings(
       boolean oldestFirst,
       StateDecision onStateMismatch,
       StateMemory stateMemory,
-      FormatSettings formats) {
+      FormatSettings formats,
+      List<LookupTableSettings> lookupTables) {
 
     /** A stage that processes the records of a partition in order, as fast as it can. */
     public Stage(
@@ -199,13 +200,15 @@ public record WorkerSettings(
           false,
           null,
           StateMemory.DEFAULT,
-          FormatSettings.NONE);
+          FormatSettings.NONE,
+          List.of());
     }
 
     public Stage {
       inputs = List.copyOf(inputs);
       outputs = List.copyOf(outputs);
       config = Map.copyOf(config);
+      lookupTables = List.copyOf(lookupTables);
     }
 
     private Stage with(List<String> otherInputs, String otherGroup, boolean asStandby) {
@@ -225,30 +228,36 @@ public record WorkerSettings(
           oldestFirst,
           onStateMismatch,
           stateMemory,
-          formats);
+          formats,
+          lookupTables);
     }
 
     public Stage withRecordLimits(RecordLimits limits) {
-      return with(limits, oldestFirst, stateMemory, formats);
+      return with(limits, oldestFirst, stateMemory, formats, lookupTables);
     }
 
     public Stage withOldestFirst(boolean readsOldestFirst) {
-      return with(recordLimits, readsOldestFirst, stateMemory, formats);
+      return with(recordLimits, readsOldestFirst, stateMemory, formats, lookupTables);
     }
 
     public Stage withStateMemory(StateMemory other) {
-      return with(recordLimits, oldestFirst, other, formats);
+      return with(recordLimits, oldestFirst, other, formats, lookupTables);
     }
 
     public Stage withFormats(FormatSettings others) {
-      return with(recordLimits, oldestFirst, stateMemory, others);
+      return with(recordLimits, oldestFirst, stateMemory, others, lookupTables);
+    }
+
+    public Stage withLookupTables(List<LookupTableSettings> tables) {
+      return with(recordLimits, oldestFirst, stateMemory, formats, tables);
     }
 
     private Stage with(
         RecordLimits limits,
         boolean readsOldestFirst,
         StateMemory otherStateMemory,
-        FormatSettings otherFormats) {
+        FormatSettings otherFormats,
+        List<LookupTableSettings> otherTables) {
       return new Stage(
           name,
           type,
@@ -265,7 +274,8 @@ public record WorkerSettings(
           readsOldestFirst,
           onStateMismatch,
           otherStateMemory,
-          otherFormats);
+          otherFormats,
+          otherTables);
     }
 
     /** The most calls of the processor that can run at the same time. */

@@ -107,7 +107,8 @@ final class RandomSettings {
         random.nextBoolean(),
         null,
         new StateMemory(random.nextInt(25, 51)),
-        FormatSettings.NONE);
+        FormatSettings.NONE,
+        listOf(0, () -> new LookupTableSettings(name(), name())));
   }
 
   private BatchSettings batch() {

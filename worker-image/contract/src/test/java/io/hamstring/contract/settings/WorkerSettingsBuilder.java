@@ -12,6 +12,7 @@ import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -35,6 +36,7 @@ public final class WorkerSettingsBuilder {
   private boolean oldestFirst;
   private StateDecision onStateMismatch;
   private StateMemory stateMemory = StateMemory.DEFAULT;
+  private final List<LookupTableSettings> lookupTables = new ArrayList<>();
   private FormatSettings formats = FormatSettings.NONE;
   private String bootstrapServers = "localhost:9092";
   private GroupProtocol groupProtocol = GroupProtocol.CONSUMER;
@@ -194,6 +196,11 @@ public final class WorkerSettingsBuilder {
     return this;
   }
 
+  public WorkerSettingsBuilder lookupTable(String tableName, String topic) {
+    lookupTables.add(new LookupTableSettings(tableName, topic));
+    return this;
+  }
+
   public Stage buildStage() {
     return new Stage(
         name,
@@ -211,7 +218,8 @@ public final class WorkerSettingsBuilder {
         oldestFirst,
         onStateMismatch,
         stateMemory,
-        formats);
+        formats,
+        lookupTables);
   }
 
   public WorkerSettings build() {

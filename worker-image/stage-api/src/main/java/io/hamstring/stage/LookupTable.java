@@ -1,0 +1,71 @@
+package io.hamstring.stage;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+
+/**
+ * The latest value per key of a whole topic, held in each worker's memory. A record sees every row
+ * that was acknowledged or committed before the record was written. It can also see newer rows, so
+ * a retry or a replay can give another result.
+ *
+ * <p>Arrays are copied, and strings are encoded as UTF-8. A table is read-only and thread-safe.
+ * Keep it in a field, and read it while processing records. It is loaded after {@code init}, and
+ * reading it earlier throws an {@link IllegalStateException}.
+ */
+public final class LookupTable {
+
+  private final LookupTableStore store;
+
+  LookupTable(LookupTableStore store) {
+    this.store = store;
+  }
+
+  public String name() {
+    return store.name();
+  }
+
+  /** Returns the value for a key, or null if the key is absent or null. */
+  public byte[] get(byte[] key) {
+    var value = store.find(key);
+    return value == null ? null : value.clone();
+  }
+
+  public byte[] get(String key) {
+    return get(utf8(key));
+  }
+
+  /** Returns the value for a key as a string, or null if the key is absent or null. */
+  public String getText(byte[] key) {
+    var value = store.find(key);
+    return value == null ? null : new String(value, StandardCharsets.UTF_8);
+  }
+
+  public String getText(String key) {
+    return getText(utf8(key));
+  }
+
+  /**
+   * Visits the rows whose keys start with {@code prefix}, in byte order. Rows that change during
+   * the iteration are visited as they were when it began.
+   */
+  public void forEach(byte[] prefix, BiConsumer<byte[], byte[]> visitor) {
+    var first = Objects.requireNonNull(prefix, "prefix").clone();
+    store.visitFrom(
+        first,
+        row -> {
+          boolean matches =
+              row.key().length >= first.length
+                  && Arrays.equals(row.key(), 0, first.length, first, 0, first.length);
+          if (matches) {
+            visitor.accept(row.key().clone(), row.value().clone());
+          }
+          return matches;
+        });
+  }
+
+  private static byte[] utf8(String text) {
+    return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+  }
+}
