@@ -22,9 +22,9 @@ final class FailureRate {
 
   private FailureRate() {}
 
-  /** The number of records for each one that was given up is rounded down to a power of ten. */
-  static Measured of(long records, long givenUp) {
-    long exact = Math.max(1, records / givenUp);
+  /** The number of records for each one that was discarded is rounded down to a power of ten. */
+  static Measured of(long records, long discards) {
+    long exact = Math.max(1, records / discards);
     return new Measured(Math.min(RAREST, (long) Math.pow(10, Math.floor(Math.log10(exact)))));
   }
 
@@ -33,16 +33,16 @@ final class FailureRate {
    * percent.
    *
    * @param records committed by the running workers of the proven version since their start
-   * @param givenUp those of them that were dead-lettered or skipped
+   * @param discards those of them that were dead-lettered or skipped
    */
-  static Tolerance next(Tolerance known, long records, long givenUp, LiveStage.Kafka lately) {
+  static Tolerance next(Tolerance known, long records, long discards, LiveStage.Kafka lately) {
     var rate = known;
-    if (givenUp > 0
+    if (discards > 0
         && (known instanceof Unknown
-            || lately.givenUp() > 0 && !isNear(known, records / givenUp))) {
-      rate = of(Math.max(records, MOST_FREQUENT * givenUp), givenUp);
+            || lately.givenUp() > 0 && !isNear(known, records / discards))) {
+      rate = of(Math.max(records, MOST_FREQUENT * discards), discards);
     }
-    long goodInARow = givenUp == 0 ? records : Math.min(records, lately.recordsIn());
+    long goodInARow = discards == 0 ? records : Math.min(records, lately.recordsIn());
     long required =
         EVIDENCE_FOR_NONE * (rate instanceof Measured one ? one.recordsPerFailure() : 1);
     return lately.givenUp() == 0 && goodInARow >= required ? new None() : rate;

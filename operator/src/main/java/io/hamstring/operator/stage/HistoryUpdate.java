@@ -95,7 +95,7 @@ final class HistoryUpdate {
   private static RolloutHistory withTrial(PlanningContext context) {
     var history = context.history();
     var trial = history.trial();
-    var proven = new WorkerEvidence(context.live(), history.proven());
+    var proven = context.provenWorkers();
     return history.in(
         history.state(),
         new Trial(

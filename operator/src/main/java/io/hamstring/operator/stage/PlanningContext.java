@@ -50,6 +50,10 @@ record PlanningContext(
     return keepsTemplate ? live.version() : wanted();
   }
 
+  WorkerEvidence provenWorkers() {
+    return new WorkerEvidence(live, history.proven());
+  }
+
   boolean isWantedProven() {
     return wanted().equals(history.proven());
   }

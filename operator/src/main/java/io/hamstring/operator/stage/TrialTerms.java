@@ -4,18 +4,21 @@ import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
-import io.hamstring.operator.stage.RecordFailures.Verdict;
+import io.hamstring.contract.report.TrialPolicy.Flag;
+import io.hamstring.contract.report.Verdict;
 import io.hamstring.operator.stage.RolloutHistory.Trial;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePod;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Decides the terms of a canary trial, which the workers read from the rollout ConfigMap.
  *
  * <p>The proven version's failure rate decides only how many failures an ordinary trial tolerates.
- * After a failure on a record, the {@linkplain Verdict verdict} decides: unless the failure is
- * excused, the retrial has no tolerance, and workers run such a retrial for five minutes.
+ * After a failure on a record, the {@link Verdict} decides whether the retrial keeps that
+ * tolerance.
  */
 record TrialTerms(PlanningContext context, Trial trial) {
 
@@ -31,28 +34,39 @@ record TrialTerms(PlanningContext context, Trial trial) {
     var failures = trial.recordFailures();
     return new RolloutState(
         trial.isOutdated() ? RolloutState.outdated(proven) : proven,
-        versionIf(context.hasFailedOnRecords() || context.hasSpecFailed()),
-        versionIf(isAlone()),
         new Baseline(trial.baseline().blocked(), tolerance(), trial.baseline().batchTime()),
         new TrialPolicy(
             context.request().trialDuration(),
-            versionIf(failures.requiresRetrial()),
-            versionIf(isOnPoisonOnly()),
-            versionIf(isJudged()),
+            trial.version(),
+            Arrays.stream(Flag.values()).filter(this::applies).collect(Collectors.toSet()),
             failures.verdict() == Verdict.EXCUSED ? failures.offsets() : Map.of()));
   }
 
-  private String versionIf(boolean applies) {
-    return applies ? trial.version() : "";
+  private boolean applies(Flag flag) {
+    return switch (flag) {
+      case FAILED -> context.hasFailedOnRecords() || context.hasSpecFailed();
+      case ALONE -> isAlone();
+      case RETRIAL -> trial.recordFailures().requiresRetrial();
+      case ON_POISON_ONLY -> isOnPoisonOnly();
+      case JUDGED -> verdict() != Verdict.UNAVAILABLE;
+    };
+  }
+
+  /** The verdict on the latest failure. After a confirmed one, it never becomes unavailable. */
+  Verdict verdict() {
+    var hasFailedOnValidRecords = trial.recordFailures().confirmed() > 0 || context.hasSpecFailed();
+    return !unblocksProvenCode() && (hasFailedOnValidRecords || canProvenWorkersJudge())
+        ? trial.recordFailures().verdict()
+        : Verdict.UNAVAILABLE;
   }
 
   private Tolerance tolerance() {
-    var failures = trial.recordFailures();
+    return applies(Flag.RETRIAL) ? verdict().tolerance(usualTolerance()) : usualTolerance();
+  }
+
+  private Tolerance usualTolerance() {
     if (unblocksProvenCode()) {
       return new Tolerance.ProvenCode();
-    }
-    if (isJudged() && failures.requiresRetrial() && failures.verdict() != Verdict.EXCUSED) {
-      return new Tolerance.None();
     }
     if (trial.baseline().tolerance() instanceof Tolerance.Measured recent) {
       return recent;
@@ -67,18 +81,12 @@ record TrialTerms(PlanningContext context, Trial trial) {
         : remembered;
   }
 
-  /** Whether verdicts decide the retrial. Waiting for one that cannot come would strand a fix. */
-  private boolean isJudged() {
-    var hasFailedOnValidRecords = trial.recordFailures().confirmed() > 0 || context.hasSpecFailed();
-    return !unblocksProvenCode() && (hasFailedOnValidRecords || canProvenWorkersJudge());
-  }
-
   private boolean canProvenWorkersJudge() {
     var failures = trial.recordFailures();
     var areStuck =
         !failures.pending().isEmpty()
             && context.hasLasted(failures.provenFailingSince(), context.limits().broken());
-    return new WorkerEvidence(context.live(), context.history().proven()).hasTrustedPod()
+    return context.provenWorkers().hasTrustedPod()
         && !isAlone()
         && !context.isProvenBroken()
         && !areStuck;

@@ -66,10 +66,10 @@ record WorkerEvidence(LiveStage live, String version) {
     }
     var counters = report.counters();
     var period = counters.recordsOut() > 0 ? AFTER_OUTPUT : WITHOUT_OUTPUT;
-    long givenUp = counters.deadLettered() + counters.skipped();
+    long discards = counters.deadLettered() + counters.skipped();
     return report.ready()
         && report.memberId() != null
-        && counters.recordsIn() > 2 * givenUp
+        && counters.recordsIn() > 2 * discards
         && report.partitions().stream().allMatch(partition -> partition.waiting() == null)
         && pod.readySince().filter(since -> !now.isBefore(since.plus(period))).isPresent();
   }
@@ -184,7 +184,7 @@ record WorkerEvidence(LiveStage live, String version) {
     return reports().mapToLong(report -> report.counters().recordsIn()).sum();
   }
 
-  /** Whether a worker of any other version has committed state. A given-up record has none. */
+  /** Whether a worker of any other version has committed state. A discarded record has none. */
   boolean haveOthersWrittenState() {
     return live.podsOtherThan(version)
         .flatMap(pod -> pod.report().stream())
@@ -274,9 +274,9 @@ record WorkerEvidence(LiveStage live, String version) {
             .map(WorkerReport::counters)
             .toList();
     long records = counters.stream().mapToLong(WorkerReport.Counters::recordsIn).sum();
-    long givenUp = counters.stream().mapToLong(one -> one.deadLettered() + one.skipped()).sum();
+    long discards = counters.stream().mapToLong(one -> one.deadLettered() + one.skipped()).sum();
     return live.kafka()
-        .map(lately -> FailureRate.next(known, records, givenUp, lately))
+        .map(lately -> FailureRate.next(known, records, discards, lately))
         .orElse(known);
   }
 

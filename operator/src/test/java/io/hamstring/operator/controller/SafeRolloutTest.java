@@ -160,7 +160,7 @@ class SafeRolloutTest {
     restartOperator(() -> deletePod(stage + "-old0"));
     apply(withDeadLetters(2));
 
-    assertThat(rolloutState().alone()).isEqualTo(template());
+    assertThat(rolloutState().entries()).containsEntry("alone", template());
     assertThat(rolloutState().baseline().tolerance().recordsPerFailure()).isEqualTo(rate);
   }
 

@@ -3,6 +3,7 @@ package io.hamstring.operator.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.Tolerance;
+import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
@@ -118,7 +119,7 @@ class FailedTrialTest {
     var rollout = stage.run(5).plan.forWorkers();
 
     assertThat(rollout.baseline().tolerance().getClass().getSimpleName()).isEqualTo(tolerance);
-    assertThat(rollout.policy().onPoisonOnly()).isEqualTo(isOnPoisonOnly ? stage.version : "");
+    assertThat(rollout.policy().is(Flag.ON_POISON_ONLY, stage.version)).isEqualTo(isOnPoisonOnly);
   }
 
   @Test

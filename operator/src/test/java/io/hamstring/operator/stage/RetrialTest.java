@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.Verdict;
 import io.hamstring.operator.stage.SimulatedInput.BadRecords;
 import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
@@ -116,8 +117,7 @@ class RetrialTest {
     var history = stage.run(30).plan.history();
 
     assertThat(history.state()).isEqualTo(VersionState.FAILED);
-    assertThat(history.trial().recordFailures().verdict())
-        .isEqualTo(RecordFailures.Verdict.EXCUSED);
+    assertThat(history.trial().recordFailures().verdict()).isEqualTo(Verdict.EXCUSED);
     assertThat(confirmedFailures()).isZero();
   }
 
@@ -170,7 +170,7 @@ class RetrialTest {
     stage.run(15).pods().get(2).missPollsUntil(stage.now.plusSeconds(20));
     stage.input.logs.get(0).makeNextBad();
     assertThat(stage.run(30).plan.history().trial().recordFailures().verdict())
-        .isEqualTo(RecordFailures.Verdict.EXCUSED);
+        .isEqualTo(Verdict.EXCUSED);
 
     assertThat(stage.run(600).plan.history().hasFinalFailureOf(broken)).isTrue();
     assertThat(stage.input.provenDiscards).isEqualTo(1);

@@ -6,6 +6,7 @@ import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -144,7 +145,7 @@ final class SimulatedWorker implements VersionTrial.Worker {
 
   /** The first refund fails the trial. Later ones come too late for a ten-second retrial. */
   private void addRefund(Log log, RolloutState rollout) {
-    var hasFailed = failedRecord().isPresent() || rollout.policy().retrial().equals(version);
+    var hasFailed = failedRecord().isPresent() || rollout.policy().is(Flag.RETRIAL, version);
     if (++secondsSinceRefund >= (hasFailed ? 60 : 3)) {
       log.makeNextRefund();
       secondsSinceRefund = 0;

@@ -101,7 +101,7 @@ class StagePlannerTest {
     assertThat(stage.run(3600).pods()).containsAll(working);
     assertThat(stage.plan.message())
         .contains("is not ready yet (ContainerCreating)", "the new workers continue");
-    assertThat(stage.plan.forWorkers().alone()).isEqualTo(stage.version);
+    assertThat(stage.plan.forWorkers().entries()).containsEntry("alone", stage.version);
 
     stage.unstartable.clear();
     assertThat(stage.run(60).pods()).doesNotContainAnyElementsOf(working);
@@ -363,7 +363,7 @@ class StagePlannerTest {
   void loneVersionMayFailAtNoRecordIfTheProvenOneHasGivenUpNone() {
     rollOutWithoutTraffic(Behaviour.GOOD);
 
-    assertThat(stage.run(3600).plan.forWorkers().alone()).isEqualTo(stage.version);
+    assertThat(stage.run(3600).plan.forWorkers().entries()).containsEntry("alone", stage.version);
     assertThat(stage.plan.forWorkers().baseline().tolerance().recordsPerFailure()).isZero();
   }
 

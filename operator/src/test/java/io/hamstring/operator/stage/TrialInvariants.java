@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import java.util.HashSet;
 import java.util.List;
@@ -108,7 +109,7 @@ final class TrialInvariants {
     if (worker.hasWithdrawn()) {
       failed.add(pod);
     }
-    if (stage.plan.forWorkers().alone().equals(pod.version()) || !hasProvenWorker()) {
+    if (stage.plan.forWorkers().policy().is(Flag.ALONE, pod.version()) || !hasProvenWorker()) {
       unaccompanied.add(pod);
     }
     if (!worker.isOnTrial()) {

@@ -1,6 +1,7 @@
 package io.hamstring.operator.stage.runtime;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,7 +13,10 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.hamstring.contract.report.Tolerance;
+import io.hamstring.contract.report.Verdict;
 import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.stage.DiscardCounts;
+import io.hamstring.operator.stage.RecordFailures;
 import io.hamstring.operator.stage.RolloutHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +24,7 @@ import java.util.Optional;
 
 /**
  * The stored form of a {@link RolloutHistory}. A tolerance is the number {@code recordsPerFailure},
- * which is absent if it is unknown.
+ * which is absent if it is unknown. A pending or inconclusive verdict is stored as {@code OPEN}.
  */
 public final class HistoryJson {
 
@@ -34,10 +38,13 @@ public final class HistoryJson {
                   type.setIncludeAsProperty(
                       JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, null)))
           .propertyNamingStrategy(new StoredNames())
+          .addMixIn(RecordFailures.class, FlatCounts.class)
           .addModule(
               new SimpleModule()
                   .addSerializer(Tolerance.class, new ToleranceWriter())
-                  .addDeserializer(Tolerance.class, new ToleranceReader()))
+                  .addDeserializer(Tolerance.class, new ToleranceReader())
+                  .addSerializer(Verdict.class, new VerdictWriter())
+                  .addDeserializer(Verdict.class, new VerdictReader()))
           .build();
 
   private HistoryJson() {}
@@ -66,6 +73,38 @@ public final class HistoryJson {
     @Override
     public String translate(String name) {
       return name.equals("tolerance") ? "recordsPerFailure" : name;
+    }
+  }
+
+  private interface FlatCounts {
+
+    @JsonUnwrapped
+    DiscardCounts counts();
+  }
+
+  private static final class VerdictWriter extends JsonSerializer<Verdict> {
+
+    @Override
+    public void serialize(Verdict value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      json.writeString(
+          switch (value) {
+            case CONFIRMED, EXCUSED -> value.name();
+            case PENDING, INCONCLUSIVE, UNAVAILABLE -> "OPEN";
+          });
+    }
+  }
+
+  /** {@link RecordFailures} recognizes a pending verdict by its pending records. */
+  private static final class VerdictReader extends JsonDeserializer<Verdict> {
+
+    @Override
+    public Verdict deserialize(JsonParser json, DeserializationContext context) throws IOException {
+      return switch (json.getText()) {
+        case "CONFIRMED" -> Verdict.CONFIRMED;
+        case "EXCUSED" -> Verdict.EXCUSED;
+        default -> Verdict.INCONCLUSIVE;
+      };
     }
   }
 

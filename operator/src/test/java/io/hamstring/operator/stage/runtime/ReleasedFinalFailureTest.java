@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.hamstring.operator.stage.RecordFailures;
+import io.hamstring.contract.report.Verdict;
 import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.VersionState;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class ReleasedFinalFailureTest {
     var failures = memory.trial().recordFailures();
     assertThat(failures.isFinal()).isTrue();
     assertThat(failures.confirmed()).isEqualTo(2);
-    assertThat(failures.verdict()).isEqualTo(RecordFailures.Verdict.CONFIRMED);
+    assertThat(failures.verdict()).isEqualTo(Verdict.CONFIRMED);
     assertThat(failures.offsets()).containsExactly(entry("in-0", 12L));
     assertThat(memory.failures())
         .extracting(RolloutHistory.Failure::reason)

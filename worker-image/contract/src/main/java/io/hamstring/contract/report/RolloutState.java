@@ -1,8 +1,10 @@
 package io.hamstring.contract.report;
 
+import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -19,26 +21,31 @@ import java.util.stream.Collectors;
  *
  * @param accepted the proven version, or its {@link #outdated} form; a worker that starts with
  *     another one is on trial. Empty if no worker is
- * @param failed a version that has failed at records, so that only records can prove it; or empty
- * @param alone a version beside which no other one works, so that it has nobody to leave its
- *     partitions to; or empty
  */
-public record RolloutState(
-    String accepted, String failed, String alone, Baseline baseline, TrialPolicy policy) {
+public record RolloutState(String accepted, Baseline baseline, TrialPolicy policy) {
 
   private static final String OUTDATED = ".outdated";
 
   private static final String ACCEPTED = "accepted";
-  private static final String FAILED = "failed";
-  private static final String ALONE = "alone";
   private static final String BLOCKED = "blocked";
   private static final String RECORDS_PER_FAILURE = "records-per-failure";
   private static final String BATCH_SECONDS = "batch-seconds";
   private static final String TRIAL_SECONDS = "trial-seconds";
-  private static final String RETRIAL = "retrial";
-  private static final String ON_POISON_ONLY = "on-poison-only";
-  private static final String JUDGED = "judged";
   private static final String EXCUSED = "excused";
+
+  private static final Map<Flag, String> FLAGS =
+      new EnumMap<>(
+          Map.of(
+              Flag.FAILED,
+              "failed",
+              Flag.ALONE,
+              "alone",
+              Flag.RETRIAL,
+              "retrial",
+              Flag.ON_POISON_ONLY,
+              "on-poison-only",
+              Flag.JUDGED,
+              "judged"));
 
   private static final Pattern RECORD_ID = Pattern.compile("(.+)@(-?[0-9]{1,18})");
 
@@ -59,14 +66,9 @@ public record RolloutState(
     }
   }
 
-  /** Creates a state with the default trial policy. */
-  public RolloutState(String accepted, String failed, String alone, Baseline baseline) {
-    this(accepted, failed, alone, baseline, TrialPolicy.DEFAULT);
-  }
-
   /** The state without a rollout. */
   public static RolloutState accepting(String version) {
-    return new RolloutState(version, "", "", Baseline.NONE);
+    return new RolloutState(version, Baseline.NONE, TrialPolicy.DEFAULT);
   }
 
   /**
@@ -75,22 +77,21 @@ public record RolloutState(
    * @param entries returns the text of an entry, or an empty one
    */
   public static RolloutState read(UnaryOperator<String> entries) {
+    var flagged = new EnumMap<>(FLAGS);
+    flagged.replaceAll((flag, key) -> entries.apply(key).strip());
+    var version = flagged.values().stream().filter(one -> !one.isEmpty()).findFirst().orElse("");
+    flagged.values().removeIf(one -> one.isEmpty() || !one.equals(version));
+    long seconds = number(entries.apply(TRIAL_SECONDS));
     return new RolloutState(
         entries.apply(ACCEPTED).strip(),
-        entries.apply(FAILED).strip(),
-        entries.apply(ALONE).strip(),
         new Baseline(
             new TreeSet<>(entries.apply(BLOCKED).lines().toList()),
             Tolerance.ofRecordsPerFailure(number(entries.apply(RECORDS_PER_FAILURE))),
             Duration.ofSeconds(number(entries.apply(BATCH_SECONDS)))),
         new TrialPolicy(
-            Duration.ofSeconds(
-                Math.max(
-                    TrialPolicy.DEFAULT_DURATION.toSeconds(),
-                    number(entries.apply(TRIAL_SECONDS)))),
-            entries.apply(RETRIAL).strip(),
-            entries.apply(ON_POISON_ONLY).strip(),
-            entries.apply(JUDGED).strip(),
+            Duration.ofSeconds(Math.max(TrialPolicy.DEFAULT_DURATION.toSeconds(), seconds)),
+            version,
+            flagged.keySet(),
             offsets(entries.apply(EXCUSED))));
   }
 
@@ -120,17 +121,13 @@ public record RolloutState(
   /** The entries of the ConfigMap. */
   public Map<String, String> entries() {
     var entries = new TreeMap<String, String>();
-    entries.put(FAILED, failed);
-    entries.put(ALONE, alone);
+    policy.flags().forEach(flag -> entries.put(FLAGS.get(flag), policy.version()));
     entries.put(BLOCKED, String.join("\n", baseline.blocked()));
     entries.put(RECORDS_PER_FAILURE, entry(baseline.tolerance().recordsPerFailure()));
     entries.put(BATCH_SECONDS, entry(baseline.batchTime().toSeconds()));
     if (!policy.duration().equals(TrialPolicy.DEFAULT_DURATION)) {
       entries.put(TRIAL_SECONDS, entry(policy.duration().toSeconds()));
     }
-    entries.put(RETRIAL, policy.retrial());
-    entries.put(ON_POISON_ONLY, policy.onPoisonOnly());
-    entries.put(JUDGED, policy.judged());
     entries.put(EXCUSED, entry(policy.excused()));
     entries.values().removeIf(String::isEmpty);
     entries.put(ACCEPTED, accepted);
@@ -150,6 +147,11 @@ public record RolloutState(
     return accepted.endsWith(OUTDATED)
         ? accepted.substring(0, accepted.length() - OUTDATED.length())
         : accepted;
+  }
+
+  /** The version that has {@linkplain Flag#FAILED failed}, or empty. */
+  public String failed() {
+    return policy.flags().contains(Flag.FAILED) ? policy.version() : "";
   }
 
   /** Whether workers with this version need no trial. */

@@ -3,7 +3,8 @@ package io.hamstring.worker.rollout;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.Tolerance;
-import io.hamstring.contract.report.TrialPolicy;
+import io.hamstring.contract.report.TrialPolicy.Flag;
+import io.hamstring.contract.report.Verdict;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -24,26 +25,27 @@ record TrialCriteria(
     boolean runsProvenCode) {
 
   /**
-   * Derives the criteria from the rollout ConfigMap. A retrial without tolerance lasts five
-   * minutes. The worker starts one without waiting for the operator's verdict, because the kubelet
-   * can take longer to update the ConfigMap than an ordinary retrial takes to pass.
+   * Derives the criteria from the rollout ConfigMap. A failure is pending until the ConfigMap
+   * excuses it, because the kubelet can take longer to update that than a short retrial lasts.
    *
    * @param failed the latest record on which this worker has failed
    */
   static TrialCriteria of(String version, RolloutState rollout, Optional<FailedRecord> failed) {
     var policy = rollout.policy();
     // A version that a later one is replacing is never excused, unless it is the proven one.
-    var needsExcuse = !policy.judged().isEmpty() && !rollout.proven().equals(version);
-    var tolerance =
-        needsExcuse && failed.filter(record -> !policy.excuses(version, record)).isPresent()
-            ? new Tolerance.None()
-            : rollout.baseline().tolerance();
-    var isRetrial = failed.isPresent() || policy.retrial().equals(version);
+    var isJudged = policy.flags().contains(Flag.JUDGED) && !rollout.proven().equals(version);
+    var verdict =
+        failed
+            .filter(any -> isJudged)
+            .map(record -> policy.excuses(version, record) ? Verdict.EXCUSED : Verdict.PENDING)
+            .orElse(Verdict.UNAVAILABLE);
+    var usual = rollout.baseline().tolerance();
+    var isRetrial = failed.isPresent() || policy.is(Flag.RETRIAL, version);
     return new TrialCriteria(
-        tolerance,
-        isRetrial && !tolerance.allowsFailures() ? TrialPolicy.MAX_DURATION : policy.duration(),
+        verdict.tolerance(usual),
+        isRetrial ? verdict.duration(usual, policy.duration()) : policy.duration(),
         rollout.baseline().batchTime(),
         policy.duration(),
-        policy.onPoisonOnly().equals(version));
+        policy.is(Flag.ON_POISON_ONLY, version));
   }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * Finds out from a worker's reports whether its version works. Proof is a committed output or
  * delivery, and then a period without failures. A stage that only drops records needs a longer
- * period with traffic. Times are those since the trial began.
+ * period with traffic. Times count from the start of the worker.
  */
 final class VersionProof {
 
@@ -33,7 +33,7 @@ final class VersionProof {
   private static final Duration MAX_TROUBLE = Duration.ofSeconds(5);
 
   /** How long records may wait for a commit, unless slow batches are normal. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
   /** If a worker meets these with records, they are more likely its own than the cluster's. */
   private static final Set<FailureKind> OWN_FAILURES =
@@ -78,8 +78,8 @@ final class VersionProof {
   // Each is null until it applies.
   private Duration committedAt;
   private Duration trafficSince;
-  private Duration periodStart;
-  private Duration periodEnd;
+  private Duration trialStart;
+  private Duration trialEnd;
   private Duration troubleSince;
 
   VersionProof(Duration batchTimeout) {
@@ -104,7 +104,7 @@ final class VersionProof {
     waits.clear();
     hasHadRecords = false;
     troubleSince = null;
-    restartPeriod();
+    restartTrial();
   }
 
   /** Excludes commits that complete after a failure, so that they cannot start the next attempt. */
@@ -113,10 +113,10 @@ final class VersionProof {
     goodRecords = counters.recordsIn() - counters.deadLettered() - counters.skipped();
   }
 
-  private void restartPeriod() {
+  private void restartTrial() {
     trafficSince = null;
-    periodStart = null;
-    periodEnd = null;
+    trialStart = null;
+    trialEnd = null;
     trafficTime = Duration.ZERO;
   }
 
@@ -137,49 +137,47 @@ final class VersionProof {
     var judged = busy.stream().filter(partition -> !tolerated.contains(partition)).toList();
     if (report.recovery() == null && !isRestoring(report)) {
       if (hasLostLongWait(report, now)) {
-        restartPeriod();
+        restartTrial();
       }
       countWaits(judged, elapsed, now);
     }
 
     var trouble = troubleIn(report, judged);
     if (trouble.isPresent()) {
-      restartPeriod();
+      restartTrial();
       troubleSince = troubleSince == null ? now : troubleSince;
       return trouble.filter(any -> now.minus(troubleSince).compareTo(MAX_TROUBLE) >= 0);
     }
     troubleSince = null;
     if (isDiscardingKnownBad(report, knownBad) && !criteria.runsProvenCode()) {
       // Failures inside a known-bad range are invisible to the trial, so this time proves nothing.
-      periodStart = periodStart == null ? null : now;
-      periodEnd = null;
+      trialStart = trialStart == null ? null : now;
+      trialEnd = null;
       trafficTime = Duration.ZERO;
     }
-    advancePeriod(criteria.duration(), !tolerated.isEmpty(), now);
-    // A record that has waited since the period may still fail.
+    advanceTrial(criteria.duration(), !tolerated.isEmpty(), now);
+    // A record that has waited since before the end of the trial may still fail.
     isProven =
-        periodEnd != null
+        trialEnd != null
             && report.recovery() == null
-            && waits.values().stream().allMatch(wait -> wait.since().compareTo(periodEnd) >= 0);
+            && waits.values().stream().allMatch(wait -> wait.since().compareTo(trialEnd) >= 0);
     var limit =
         Collections.max(
-            List.of(maxWait(report, criteria.batchTime()), criteria.minCommitTimeout()));
+            List.of(commitTimeout(report, criteria.batchTime()), criteria.minCommitTimeout()));
     return longestWait().compareTo(limit) < 0
         ? Optional.empty()
         : Optional.of(Failure.timeout(limit, stuckRecord(judged)));
   }
 
-  private void advancePeriod(Duration duration, boolean hasToleratedFailures, Duration now) {
-    if (periodStart == null && trafficTime.compareTo(WITH_TRAFFIC) >= 0) {
-      periodStart = trafficSince;
-    } else if (periodStart == null && hasToleratedFailures) {
+  private void advanceTrial(Duration duration, boolean hasToleratedFailures, Duration now) {
+    if (trialStart == null && trafficTime.compareTo(WITH_TRAFFIC) >= 0) {
+      trialStart = trafficSince;
+    } else if (trialStart == null && hasToleratedFailures) {
       // The version has committed already, and blocked partitions produce no further output.
-      periodStart = now;
+      trialStart = now;
     }
-    if (periodEnd == null
-        && periodStart != null
-        && now.minus(periodStart).compareTo(duration) >= 0) {
-      periodEnd = now;
+    if (trialEnd == null && trialStart != null && now.minus(trialStart).compareTo(duration) >= 0) {
+      trialEnd = now;
     }
   }
 
@@ -218,8 +216,8 @@ final class VersionProof {
 
   /** Returns whether records were committed since the last update. */
   private boolean countCommits(WorkerReport.Counters counters, Duration now) {
-    if (counters.recordsOut() > outputs && periodStart == null) {
-      periodStart = now;
+    if (counters.recordsOut() > outputs && trialStart == null) {
+      trialStart = now;
     }
     outputs = counters.recordsOut();
     long good = counters.recordsIn() - counters.deadLettered() - counters.skipped();
@@ -286,10 +284,10 @@ final class VersionProof {
   }
 
   /** Partitions take turns, so each may wait for one batch of every other. */
-  private Duration maxWait(WorkerReport report, Duration provenBatch) {
+  private Duration commitTimeout(WorkerReport report, Duration provenBatch) {
     var ownBatch = report.latencies() == null ? Duration.ZERO : report.latencies().batchP99();
     var slowest = Collections.max(List.of(provenBatch, ownBatch.multipliedBy(waits.size())));
-    return Collections.max(List.of(MAX_WAIT, slowest.multipliedBy(2))).plus(batchTimeout);
+    return Collections.max(List.of(COMMIT_TIMEOUT, slowest.multipliedBy(2))).plus(batchTimeout);
   }
 
   private Optional<Failure> troubleIn(WorkerReport report, List<PartitionReport> judged) {

@@ -5,6 +5,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
@@ -34,8 +35,8 @@ public final class VersionTrial {
   /** A worker without records delays none, and its sidecar may still be starting. */
   private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(25);
 
-  /** Before the next attempt. It doubles with each failure. */
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(40);
+  /** The backoff before a retrial doubles with each failure. */
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(40);
 
   private static final int MAX_DOUBLINGS = 4;
 
@@ -71,12 +72,12 @@ public final class VersionTrial {
   private final TrafficSearch search;
   private final KnownBadRecords knownBad;
 
-  private int withdrawals;
-  private Duration pausedUntil = Duration.ZERO;
+  private int failedTrials;
+  private Duration backoffUntil = Duration.ZERO;
   private Duration recoveringSince;
 
   private volatile boolean isPassed;
-  private volatile boolean isReadyWithoutProof;
+  private volatile boolean isReadyUntested;
   private volatile WorkerProblem recordFailure;
   private volatile FailedRecord failedRecord;
   private volatile WorkerProblem joinFailure;
@@ -103,7 +104,7 @@ public final class VersionTrial {
 
   /** Whether the operator may make the worker a standby. Otherwise the trial sets its role. */
   public boolean acceptsRoles() {
-    return isPassed || isReadyWithoutProof && recordFailure == null;
+    return isPassed || isReadyUntested && recordFailure == null;
   }
 
   /** Whether the worker may dead-letter or skip the record at this offset. */
@@ -118,7 +119,7 @@ public final class VersionTrial {
     var failure = atRecords.or(() -> Optional.ofNullable(joinFailure).filter(any -> !passed));
     var trial = new TrialReport(passed, atRecords.isPresent(), handovers);
     return report.with(
-        report.ready() && (passed || isReadyWithoutProof && failure.isEmpty()),
+        report.ready() && (passed || isReadyUntested && failure.isEmpty()),
         report.diagnostics().withTrial(trial, failure.stream().toList()));
   }
 
@@ -129,16 +130,16 @@ public final class VersionTrial {
 
   /** Takes the next step. {@code now} is the monotonic time since the trial began. */
   public void update(WorkerReport report, RolloutState rollout, Duration now) {
-    var isAlone = rollout.alone().equals(version);
+    var isAlone = rollout.policy().is(Flag.ALONE, version);
     // Files that cannot be read name no version, and that proves nothing.
     if (rollout.accepted().equals(version)) {
       pass();
-    } else if (now.compareTo(pausedUntil) < 0 && !isAlone) {
+    } else if (now.compareTo(backoffUntil) < 0 && !isAlone) {
       proof.ignoreCommits(report.counters());
       // The role expires unless it is assigned again.
       worker.assignRole(WorkerRole.STANDBY);
     } else {
-      pausedUntil = Duration.ZERO;
+      backoffUntil = Duration.ZERO;
       if (report.role() != WorkerRole.ACTIVE && !acceptsRoles()) {
         worker.assignRole(WorkerRole.ACTIVE);
       }
@@ -160,14 +161,14 @@ public final class VersionTrial {
         withdraw(failure.get().detail(), now);
       }
     } else {
-      var hasFailed = recordFailure != null || rollout.failed().equals(version);
+      var hasFailed = recordFailure != null || rollout.policy().is(Flag.FAILED, version);
       var isJoined = report.ready() && report.role() == WorkerRole.ACTIVE;
-      if (isJoined && !isAlone && !proof.isWorking() && (hasFailed || !isReadyWithoutProof)) {
+      if (isJoined && !isAlone && !proof.isWorking() && (hasFailed || !isReadyUntested)) {
         findTraffic(report, now);
       } else {
         search.interrupt();
       }
-      isReadyWithoutProof = !hasFailed && (isReadyWithoutProof || isAlone || search.hasGivenUp());
+      isReadyUntested = !hasFailed && (isReadyUntested || isAlone || search.hasGivenUp());
     }
   }
 
@@ -208,13 +209,13 @@ public final class VersionTrial {
   }
 
   private void withdraw(String reason, Duration now) {
-    var pause = FIRST_PAUSE.multipliedBy(1L << Math.min(withdrawals++, MAX_DOUBLINGS));
+    var backoff = FIRST_BACKOFF.multipliedBy(1L << Math.min(failedTrials++, MAX_DOUBLINGS));
     LOG.warn(
         "the canary trial failed because this worker {}; releasing its partitions to the"
             + " previous version's workers and retrying the trial in {}",
         reason,
-        DurationFormat.format(pause));
-    pausedUntil = now.plus(pause);
+        DurationFormat.format(backoff));
+    backoffUntil = now.plus(backoff);
     proof.startAgain();
     search.startAgain();
     worker.assignRole(WorkerRole.STANDBY);

@@ -6,6 +6,7 @@ import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
+import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -75,10 +77,8 @@ class RandomTrialTest {
       var rollout =
           new RolloutState(
               "old",
-              "",
-              "",
               new Baseline(blocked, tolerance, Duration.ZERO),
-              new TrialPolicy(Duration.ofSeconds(duration), "", "", "new", Map.of()));
+              new TrialPolicy(Duration.ofSeconds(duration), "new", Set.of(Flag.JUDGED), Map.of()));
       for (int second = 0; second < 900 && !trial.isPassed(); second++) {
         var partitions = process().stream().toArray(PartitionReport[]::new);
         var counters =

@@ -9,6 +9,7 @@ import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
+import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
@@ -22,6 +23,7 @@ import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,7 +189,7 @@ class VersionTrialTest implements VersionTrial.Worker {
 
   @Test
   void newPodOfAFailedVersionIsNotReadyWithoutRecords() {
-    rollout = new RolloutState("old", "new", "", Baseline.NONE);
+    rollout = flagged(Baseline.NONE, Flag.FAILED);
     run(600, IDLE);
 
     assertThat(isReady()).isFalse();
@@ -233,7 +235,7 @@ class VersionTrialTest implements VersionTrial.Worker {
 
   @Test
   void workerThatIsAloneKeepsItsPartitionsAndReportsItsFailure() {
-    rollout = new RolloutState("old", "", "new", Baseline.NONE);
+    rollout = flagged(Baseline.NONE, Flag.ALONE);
     run(1, IDLE);
     assertThat(isReady()).isTrue();
 
@@ -255,18 +257,17 @@ class VersionTrialTest implements VersionTrial.Worker {
 
   @Test
   void periodBeginsAgainWhenAFailureBecomesTolerated() {
-    rollout = new RolloutState("old", "", "new", Baseline.NONE);
+    rollout = flagged(Baseline.NONE, Flag.ALONE);
     recordsIn = 60;
     process(1, 1);
     run(60, BLOCKED);
     assertThat(failure()).isPresent();
 
     rollout =
-        new RolloutState(
-            "old",
-            "new",
-            "new",
-            new Baseline(new TreeSet<>(), new Tolerance.Assumed(), Duration.ZERO));
+        flagged(
+            new Baseline(new TreeSet<>(), new Tolerance.Assumed(), Duration.ZERO),
+            Flag.FAILED,
+            Flag.ALONE);
     run(10, BLOCKED);
     assertThat(trial.isPassed()).isFalse();
 
@@ -520,8 +521,9 @@ class VersionTrialTest implements VersionTrial.Worker {
   }
 
   private void setPolicy(int seconds, String retrial, String onPoisonOnly) {
-    var policy = new TrialPolicy(Duration.ofSeconds(seconds), retrial, onPoisonOnly);
-    var entries = new RolloutState("old", "", "", rollout.baseline(), policy).entries();
+    var entries = new HashMap<>(flagged(rollout.baseline()).entries());
+    entries.putAll(
+        Map.of("trial-seconds", "" + seconds, "retrial", retrial, "on-poison-only", onPoisonOnly));
     rollout = RolloutState.read(entry -> entries.getOrDefault(entry, ""));
   }
 
@@ -540,13 +542,17 @@ class VersionTrialTest implements VersionTrial.Worker {
     assertThat(failure()).isEmpty();
   }
 
+  private static RolloutState flagged(Baseline baseline, Flag... flags) {
+    return new RolloutState(
+        "old",
+        baseline,
+        new TrialPolicy(TrialPolicy.DEFAULT_DURATION, "new", Set.of(flags), Map.of()));
+  }
+
   private static RolloutState withBaseline(
       Set<String> blocked, long recordsPerFailure, Duration batchTime) {
     var state =
-        new RolloutState(
-            "old",
-            "",
-            "",
+        flagged(
             new Baseline(
                 new TreeSet<>(blocked),
                 Tolerance.ofRecordsPerFailure(recordsPerFailure),

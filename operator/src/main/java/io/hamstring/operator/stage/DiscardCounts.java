@@ -1,0 +1,45 @@
+package io.hamstring.operator.stage;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * How many records the proven workers had dead-lettered or skipped before a canary failed. Storing
+ * the counts preserves this evidence across operator restarts.
+ *
+ * @param discards the count per process; null until the workers are observed
+ * @param discardedAt when a count last increased, or null
+ */
+public record DiscardCounts(SortedMap<String, Long> discards, Instant discardedAt) {
+
+  static final DiscardCounts UNOBSERVED = new DiscardCounts(null, null);
+
+  /** Each update rewrites the ConfigMap. Discards within this time therefore excuse a failure. */
+  private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(30);
+
+  boolean areObserved() {
+    return discards != null;
+  }
+
+  boolean areExceededBy(Map<String, Long> current) {
+    return current.entrySet().stream()
+        .anyMatch(
+            one -> one.getValue() > (areObserved() ? discards.getOrDefault(one.getKey(), 0L) : 0));
+  }
+
+  boolean includeExitedProcess(Map<String, Long> current) {
+    return areObserved() && !current.keySet().containsAll(discards.keySet());
+  }
+
+  boolean areRecent(Map<String, Long> current, PlanningContext context) {
+    return discardedAt != null
+        && !context.hasLasted(discardedAt, UPDATE_INTERVAL)
+        && current.keySet().equals(discards.keySet());
+  }
+
+  DiscardCounts updatedTo(SortedMap<String, Long> current, Instant now) {
+    return new DiscardCounts(current, areObserved() && areExceededBy(current) ? now : discardedAt);
+  }
+}
