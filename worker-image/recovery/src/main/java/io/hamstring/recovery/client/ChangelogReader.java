@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Reads the changelogs of state stores. It connects when it is first used. Used by one thread,
- * except for {@link #close}.
+ * Reads the changelogs of state stores. Connects on first use. Used by one thread, except for
+ * {@link #close}.
  */
 public interface ChangelogReader {
 
@@ -19,15 +19,16 @@ public interface ChangelogReader {
   /** The result of reading one partition. */
   sealed interface Read {}
 
-  /** A failure that need not concern the other partitions of the call. */
+  /** A failure of one partition, which does not necessarily affect the others in the same call. */
   record Failure(KafkaCallException cause) implements Check, Read {}
 
   /**
-   * A changelog topic that the worker may use.
+   * A changelog topic that the worker is authorized to use.
    *
-   * @param id empty if the brokers name none
+   * @param id the topic ID, or empty if the brokers report none
    * @param maxRecordBytes the size of the largest record that the worker can write to it
-   * @param settingsProblem how its settings can damage the state and what to do, or null
+   * @param settingsProblem how the topic's configuration can corrupt the state, with the remedy, or
+   *     null
    */
   record Topic(String id, int maxRecordBytes, String settingsProblem) implements Check {}
 
@@ -41,7 +42,7 @@ public interface ChangelogReader {
   /**
    * Where the read of a partition begins.
    *
-   * @param receiver gets the committed records until it returns false
+   * @param receiver receives the committed records until it returns false
    */
   record Cursor(long from, Predicate<Entry> receiver) {}
 
@@ -52,28 +53,31 @@ public interface ChangelogReader {
    */
   record Progress(long position, Stop stop) implements Read {}
 
-  /** Why a call has read no further. */
+  /** Why a call stopped reading a partition. */
   enum Stop {
-    /** It has reached the high watermark. */
+    /** The read reached the high watermark. */
     END,
-    /** The receiver has refused a record, or the call has ended early for other partitions. */
+    /**
+     * The receiver refused a record, or the call returned early so that other partitions can
+     * proceed.
+     */
     EARLY,
     TIME_OVER,
-    /** The time is over, and the brokers delay the reader because of a quota. */
+    /** The call timed out while the brokers were throttling the reader because of a quota. */
     THROTTLED
   }
 
   /**
-   * Checks that the worker may read and write partitions of changelogs. A failure has the kind
-   * {@code TOPIC_MISSING} or {@code NOT_AUTHORIZED} and the remedy if it may not, and another kind
-   * if the brokers do not answer.
+   * Checks that the worker can read and write the given changelog partitions. If not, the failure
+   * is {@code TOPIC_MISSING} or {@code NOT_AUTHORIZED} and includes the remedy. Any other kind of
+   * failure means that the brokers did not respond.
    */
   Map<Partition, Check> check(Set<Partition> changelogs);
 
   /**
-   * The high watermarks of those partitions whose leaders answer at once.
+   * The high watermarks of the partitions whose leaders respond promptly.
    *
-   * @throws KafkaCallException after a failure that names no partition
+   * @throws KafkaCallException if a failure cannot be attributed to a partition
    */
   Map<Partition, LogEnd> logEnds(Set<Partition> changelogs);
 
@@ -87,13 +91,13 @@ public interface ChangelogReader {
   Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> changelogs);
 
   /**
-   * Reads partitions with shared requests, up to the high watermarks that they have during this
-   * call, because an open transaction can hide committed records behind it. It returns after a few
-   * seconds at the latest, and soon after the first partition has ended, so that this one waits for
-   * no other.
+   * Reads several partitions with shared fetch requests, up to their current high watermarks. The
+   * last stable offset is not enough, because an open transaction can hide committed records after
+   * it. Returns within a few seconds, and soon after the first partition is complete, so that a
+   * restored partition does not wait for the others.
    *
-   * @param othersWait whether it should also return soon because more partitions are to be read
-   * @throws KafkaCallException after a failure that names no partition
+   * @param othersWait whether to return early because more partitions are waiting to be read
+   * @throws KafkaCallException if a failure cannot be attributed to a partition
    */
   Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait);
 

@@ -1,4 +1,4 @@
 package io.hamstring.recovery.client;
 
-/** The client cannot read the records from this offset on, but they may be good. */
+/** The client cannot read the records from this offset on, although they may be intact. */
 public record FetchFailure(long offset, String reason) {}

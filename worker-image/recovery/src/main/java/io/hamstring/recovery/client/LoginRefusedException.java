@@ -3,8 +3,9 @@ package io.hamstring.recovery.client;
 import io.hamstring.contract.FailureKind;
 
 /**
- * A broker has refused a login. Unlike a missing permission, this often ends by itself: brokers
- * also refuse logins when too many clients connect, or while their identity provider is down.
+ * A broker rejected the client's authentication. Unlike a missing ACL, this is often transient:
+ * brokers also reject logins when too many clients connect, or while their identity provider is
+ * down.
  */
 public final class LoginRefusedException extends KafkaCallException {
 

@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds and ends what the transactions of one producer have left open in partitions. It also works
- * after that producer was closed. It is used by one thread at a time, and calls to the brokers
- * throw {@link KafkaCallException} if they fail.
+ * Finds and completes the transactions that one producer has left open in partitions, even after
+ * that producer is closed. Used by one thread at a time. Methods that call the brokers throw {@link
+ * KafkaCallException} on failure.
  */
 public interface TransactionAdmin {
 
-  /** Stands for the partition that stores the offsets of the worker's group. */
+  /** A placeholder for the partition that stores the offsets of the worker's group. */
   Partition GROUP_OFFSETS = new Partition("__consumer_offsets", 0);
 
-  /** Replaces the offset of records that may or may not have reached their partition. */
+  /** A placeholder offset for records that may or may not have reached their partition. */
   long UNACKNOWLEDGED = -1;
 
-  /** How a transaction has ended at its coordinator. */
+  /** The outcome of a transaction according to its coordinator. */
   enum Outcome {
     COMMITTED,
     ABORTED,
@@ -29,52 +29,60 @@ public interface TransactionAdmin {
   /**
    * Offsets of the worker's group.
    *
-   * @param committed the visible offsets, also those of unstable partitions
+   * @param committed the last committed offsets, including those of unstable partitions
    * @param unstable partitions that have an offset in an open transaction
    */
   record GroupOffsets(Map<Partition, CommittedOffset> committed, Set<Partition> unstable) {}
 
-  /** What the answer of one broker says about lost markers. */
+  /** Whether a broker's release can lose transaction markers (KAFKA-20734). */
   enum BrokerKind {
     /** Not Apache Kafka with KRaft, so no broker of its cluster loses markers. */
     OTHER,
-    /** It loses none, but other brokers may have been upgraded. */
+    /** This broker predates the bug, but other brokers may have been upgraded. */
     OLDER,
     AFFECTED
   }
 
-  /** It changes whenever a partition loses or changes its leader, or its topic is recreated. */
+  /**
+   * Identifies a partition's leadership. Changes whenever the partition loses or changes its
+   * leader, or its topic is recreated.
+   */
   record LeaderEpoch(String topicId, int number) {}
 
   String transactionalId();
 
   /**
-   * @param timeout null for that of all other calls
+   * Classifies the release of an arbitrary broker.
+   *
+   * @param timeout null for the default timeout
    */
   BrokerKind askOneBroker(Duration timeout);
 
   /**
-   * Whether each broker of the cluster answers that it is {@link BrokerKind#OLDER}.
+   * Whether every broker in the cluster responds and is {@link BrokerKind#OLDER}.
    *
-   * @param written their replicas count too, if the cluster does not list brokers that are away
+   * @param written partitions whose replicas are also checked if the cluster does not list offline
+   *     brokers
    */
   boolean areAllBrokersOlder(Set<Partition> written);
 
   /**
-   * The leaders of these topics and of the worker's outputs, as far as they are known. It is the
-   * view of the transactions' coordinator, because that view decides whether a marker is skipped.
+   * The known leader epochs of these topics and of the worker's output topics. They are read from
+   * the transaction coordinator, because its view determines whether a marker is skipped.
    *
-   * @param timeout null for that of all other calls
+   * @param timeout null for the default timeout
    */
   Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics, Duration timeout);
 
-  /** Why {@link #writeMarkers} must not be called, with the remedy. It does not ask the brokers. */
+  /**
+   * Why {@link #writeMarkers} must not be called, with the remedy. Does not contact the brokers.
+   */
   Optional<String> whyNoMarkers();
 
   /**
    * The partitions that the producer's latest transaction may have written to, each with the offset
-   * of its first record or {@link #UNACKNOWLEDGED}. It is complete after a commit, an abort or the
-   * producer's close, and does not ask the brokers.
+   * of its first record or {@link #UNACKNOWLEDGED}. The result is complete after a commit, an abort
+   * or closing the producer. Does not contact the brokers.
    */
   Map<Partition, Long> written();
 
@@ -84,25 +92,27 @@ public interface TransactionAdmin {
    */
   Outcome awaitOutcome();
 
-  /** Makes the brokers refuse all requests of the producer, also those that arrive late. */
+  /** Fences the producer, so that the brokers reject all its requests, including delayed ones. */
   void fence();
 
   /**
-   * The offsets that partitions contain. A deleted partition is empty, and one without a leader is
-   * left out.
+   * The offset range of each partition. A deleted partition has an empty range, and a partition
+   * without a leader is omitted.
    *
-   * @param timeout null for that of all other calls
+   * @param timeout null for the default timeout
    */
   Map<Partition, OffsetSnapshot.Range> ranges(Set<Partition> partitions, Duration timeout);
 
   /**
-   * @param timeout null for that of all other calls
+   * Reads the group's offsets for these partitions.
+   *
+   * @param timeout null for the default timeout
    */
   GroupOffsets groupOffsets(Set<Partition> partitions, Duration timeout);
 
   /**
-   * Commits or aborts everything that the transactional ID has left open in these partitions. It
-   * writes no record, and fences the producer. It fails unless each marker was written.
+   * Commits or aborts everything that the transactional ID has left open in these partitions.
+   * Writes no records, and fences the producer. Fails unless every marker was written.
    */
   void writeMarkers(Set<Partition> partitions, Outcome outcome);
 

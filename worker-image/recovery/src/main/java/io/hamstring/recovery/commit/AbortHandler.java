@@ -2,7 +2,7 @@ package io.hamstring.recovery.commit;
 
 import io.hamstring.recovery.client.KafkaCallException;
 
-/** Decides what becomes of the records of an aborted transaction. */
+/** Decides what happens to the records of an aborted transaction. */
 public interface AbortHandler {
 
   /** Whether the failure concerns only some partitions, so that the clients can stay open. */

@@ -17,7 +17,9 @@ import java.util.Optional;
  */
 record BatchOffsets(AssignedPartitions partitions) {
 
-  /** Returns whether the transaction has taken the batch. */
+  /**
+   * Adds a batch and its offset to the transaction. Returns false if it must wait for the next one.
+   */
   boolean add(Transaction transaction, ProcessedBatch batch) {
     var inFlight = batch.inFlight();
     var partition = partitions.find(inFlight).orElse(null);
@@ -44,7 +46,7 @@ record BatchOffsets(AssignedPartitions partitions) {
     return true;
   }
 
-  /** Whether it has dead letters that were in a transaction which Kafka has refused. */
+  /** Whether the batch has dead letters that were part of a transaction that Kafka rejected. */
   boolean needsOwnTransaction(ProcessedBatch batch) {
     long offset = batch.inFlight().firstRecord().offset();
     return batch.hasPoisonRecord()
@@ -54,7 +56,10 @@ record BatchOffsets(AssignedPartitions partitions) {
             .isPresent();
   }
 
-  /** It replaces the offset of the partition's previous batch, so it must keep what that says. */
+  /**
+   * The offset to commit after a batch. It replaces the offset of the partition's previous batch in
+   * the transaction, and must therefore carry over that offset's metadata.
+   */
   private CommittedOffset offsetAfter(
       Transaction transaction, PartitionState partition, ProcessedBatch batch) {
     var inFlight = batch.inFlight();
@@ -95,7 +100,7 @@ record BatchOffsets(AssignedPartitions partitions) {
         isLeftOut ? inFlight.lastOffset() : -1);
   }
 
-  /** The deliveries after a batch that begins at {@code offset}. */
+  /** The delivered range after a batch that begins at {@code offset}. */
   private static Deliveries deliveriesAfter(
       Deliveries before, long offset, List<RecordWithoutOutput> outcomes) {
     long end =

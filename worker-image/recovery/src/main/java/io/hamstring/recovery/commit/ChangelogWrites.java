@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The changelog records of one transaction. The loop thread uses it before and after the producer
- * thread has the transaction.
+ * The changelog records of one transaction. These include slices, which are parts of a full copy of
+ * a store. Used by the producer thread while it writes the transaction, and by the loop thread
+ * before and after.
  */
 final class ChangelogWrites {
 
@@ -26,7 +27,10 @@ final class ChangelogWrites {
     sliceStarts.put(input, fromKey);
   }
 
-  /** Sets the size that all slices share, beyond what each gets for its partition's changes. */
+  /**
+   * Sets the byte budget that all slices share, in addition to each slice's allowance for its
+   * partition's changes.
+   */
   void limitSlicesTo(long bytes) {
     sliceBytes = bytes;
   }
@@ -44,7 +48,10 @@ final class ChangelogWrites {
     }
   }
 
-  /** Those of an aborted transaction matter too, because they can show a truncation. */
+  /**
+   * Records the changelog offsets that were written. They can reveal a truncation, even if the
+   * transaction was aborted.
+   */
   void noteOffsets(TransactionAdmin admin) {
     if (!sent.isEmpty()) {
       var firstOffsets = admin.written();
@@ -56,7 +63,7 @@ final class ChangelogWrites {
     return sent;
   }
 
-  /** The input partitions for which it has sent a slice, or has tried to. */
+  /** The input partitions for which a slice was sent or attempted. */
   List<Partition> copied() {
     return sent.stream().filter(ChangelogWrite::hasSlice).map(ChangelogWrite::input).toList();
   }

@@ -12,18 +12,25 @@ import java.util.function.Predicate;
  * there is one commit in each {@link GroupCommit#interval}, because a transaction costs a broker
  * about 5 ms of one core whatever its size. Used by the loop thread only.
  *
- * <p>Batches wait outside a transaction for most of that time. An open transaction would hold back
- * the outputs of other workers in the same partitions, and the next owner after a crash.
+ * <p>Batches wait outside a transaction for most of that time. An open transaction would hide other
+ * workers' outputs in the same partitions from {@code read_committed} consumers, and would delay
+ * the next owner after a crash.
  */
 final class CommitSchedule {
 
-  /** The least time that a position which advanced without records waits for a batch. */
+  /**
+   * The minimum time between the end of a transaction and a commit of positions that advanced
+   * without records.
+   */
   private static final long POSITION_COMMIT_DELAY = Duration.ofMillis(100).toNanos();
 
   /** A transaction starts this long before its commit, because its first requests are slowest. */
   private static final long PREPARATION = Duration.ofMillis(10).toNanos();
 
-  /** With this much data it starts at once, so that processing and sending overlap. */
+  /**
+   * With this much pending data, a transaction starts immediately, so that processing and sending
+   * overlap.
+   */
   private static final long BACKLOG_BYTES = 128 << 10;
 
   private final GroupCommit groupCommit;
@@ -54,19 +61,19 @@ final class CommitSchedule {
     isMemoryFull = isFull;
   }
 
-  /** Whether the batches that wait have to wait for more. */
+  /** Whether the pending batches should wait for more batches before a transaction starts. */
   boolean delaysBatches(long now) {
     return nanosUntilStart(now) > 0 && !hasBacklog() && !isAwaited();
   }
 
-  /**
-   * How long until the transaction for the waiting batches starts; 0 if none waits or it is due.
-   */
+  /** The time until the next transaction starts; 0 if it is due or no batch is pending. */
   long nanosUntilStart(long now) {
     return pending.first() == null ? 0 : Math.max(0, nanosUntilDue(now) - PREPARATION);
   }
 
-  /** A time that is further away than the interval was never set. */
+  /**
+   * The time until the next commit. A {@code dueAt} more than one interval ahead is uninitialized.
+   */
   private long nanosUntilDue(long now) {
     return dueAt - now > interval ? 0 : Math.max(0, dueAt - now);
   }
@@ -81,7 +88,7 @@ final class CommitSchedule {
     return now - lastEndedAt >= Math.max(POSITION_COMMIT_DELAY, interval);
   }
 
-  /** Notes a transaction that is about to take the waiting batches. */
+  /** Schedules the commit of a transaction that is about to receive the pending batches. */
   void transactionStarts(Transaction next, long now) {
     if (pending.first() == null) {
       return;
@@ -94,8 +101,8 @@ final class CommitSchedule {
   }
 
   /**
-   * Closes the transaction if it is old or a partition waits for the next one, and updates its
-   * linger.
+   * Stops adding batches to the transaction if it has reached {@code maxDelay} or a partition is
+   * waiting for the next transaction, and updates its {@link Linger}.
    */
   void update(Transaction open, long now) {
     boolean isOld = now - open.startedAt() >= groupCommit.maxDelay().toNanos();
@@ -117,8 +124,9 @@ final class CommitSchedule {
   }
 
   /**
-   * After an early commit, the interval counts from now. After a slow one, half of it is left. A
-   * backlog gets all of it, because each commit writes the changed keys of the state again.
+   * Schedules the next commit. After an early commit, the interval restarts now; after a slow one,
+   * at least half the interval remains. With a backlog, the full interval applies, because each
+   * commit rewrites the changed state keys.
    */
   void transactionEnded(boolean hasCommittedBatches, long now) {
     lastEndedAt = now;
@@ -127,7 +135,7 @@ final class CommitSchedule {
     dueAt = now + (hasCommittedBatches ? Math.max(least, left) : left);
   }
 
-  /** Whether more than the latency of some records depends on the next commit. */
+  /** Whether delaying the next commit would block progress, rather than only add latency. */
   private boolean isAwaited() {
     if (isMemoryFull || partitions.scheduler.intake() != Intake.ALL) {
       return true;

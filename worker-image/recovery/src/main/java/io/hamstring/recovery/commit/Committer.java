@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Has the producer thread write transactions, and handles their outcome. Used by the loop thread
+ * Submits transactions to the producer thread and handles their outcome. Used by the loop thread
  * only.
  */
 public final class Committer {
@@ -38,7 +38,7 @@ public final class Committer {
   /** Whether the producer can be used again after an abort. */
   private boolean producerUsable;
 
-  /** Those of the factory that has opened the producer. */
+  /** The write problems reported by the client factory that opened the producer. */
   private Supplier<List<WorkerProblem>> writeProblems = List::of;
 
   /** Runs right after the results of an aborted transaction were queued again. */
@@ -80,14 +80,14 @@ public final class Committer {
   }
 
   /**
-   * Writes the markers that the last transactions lack, which no later worker can do. Call it after
-   * the clients are closed, until it returns true.
+   * Writes any transaction markers that are still missing, which no later worker could do. After
+   * closing the clients, call this method until it returns true.
    */
   public boolean finish(long now) {
     return markerChecks.finish(now);
   }
 
-  /** Why the worker may not write, if its last transaction cannot be ended. */
+  /** The problem that blocks writes while the last transaction cannot be completed, if any. */
   public Optional<WorkerProblem> problem() {
     return Optional.ofNullable(unendedTransaction);
   }
@@ -129,7 +129,7 @@ public final class Committer {
 
   public void writeTransaction(Transaction transaction) {
     recoveryTracker.handle(new RecoveryEvent.TransactionStarted());
-    // The loop may wait for this before it starts more batches.
+    // Wake up the loop, which may be waiting for this send before it starts more batches.
     transaction.onQuickBatchSent(() -> context.post(() -> {}));
     context.runOnProducerThread(
         () -> transactionalWriter.write(transaction),
@@ -184,7 +184,8 @@ public final class Committer {
     } else {
       recoveryTracker.fail(failure);
     }
-    // A slice may be the cause, so only the repetition without it can count against anything.
+    // If the transaction contained part of a store copy, that may have caused the failure, so only
+    // a retry without the copy can count against a record or a partition.
     afterCommitRetry =
         aborted.changelogs.copied().isEmpty()
             ? () -> abortHandler.transactionAborted(aborted, failure)
@@ -197,7 +198,10 @@ public final class Committer {
     afterCommitRetry = () -> {};
   }
 
-  /** Opens the producer. {@code ended} receives the failure, or null, as in the next methods. */
+  /**
+   * Opens the producer. Here and in the following methods, {@code ended} receives the failure, or
+   * null on success.
+   */
   public void openProducer(ClientFactory clients, Consumer<KafkaCallException> ended) {
     producerUsable = true;
     writeProblems = clients::writeProblems;

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides which transactions carry slices of the copies of stores. A copy only saves time later, so
- * it gives way: slices shrink under a quota and after a slow transaction, and pause after a failed
- * one. Used by the loop thread only.
+ * Decides which transactions carry slices, the parts in which a store is copied into its changelog.
+ * A copy only speeds up later restores, so it has low priority: slices shrink under a quota and
+ * after a slow transaction, and pause after a failed one. Used by the loop thread only.
  *
- * <p>It belongs to the worker, because most failures end the assignment of the partitions.
+ * <p>The schedule is kept per worker rather than per partition, because most failures end the
+ * partition assignment.
  */
 final class CopySchedule {
 
@@ -30,7 +31,7 @@ final class CopySchedule {
   /** The partitions whose last slice has failed. */
   private final Map<Partition, Pause> pauses = new HashMap<>();
 
-  /** Whether nothing was committed since a transaction with a slice has failed. */
+  /** Whether a transaction with a slice has failed and nothing has been committed since. */
   private boolean isRepeating;
 
   private int sliceDivisor = 1;
@@ -43,7 +44,8 @@ final class CopySchedule {
   }
 
   /**
-   * A slice needs its partition's offset in the transaction, because that fences a former owner.
+   * Requests a commit for each partition with a slice due. A slice must be committed with its
+   * partition's offset, because the offset commit fences a former owner.
    */
   void requestCommits(long now) {
     if (isSuspended()) {
@@ -56,7 +58,10 @@ final class CopySchedule {
     }
   }
 
-  /** Call it before the producer thread gets the transaction. */
+  /**
+   * Adds the slices that are due. Must be called before the producer thread receives the
+   * transaction.
+   */
   void addSlices(Transaction transaction, long now) {
     if (isSuspended()) {
       return;
@@ -99,7 +104,10 @@ final class CopySchedule {
     }
   }
 
-  /** Chance separates a partition whose slice always fails from those in the same transaction. */
+  /**
+   * Backs off with jitter, which separates a partition whose slice always fails from the others in
+   * the same transaction.
+   */
   private Pause pauseAfter(Pause last, long now) {
     long delay = last == null ? FIRST_DELAY : Math.min(MAX_DELAY, last.delay * DELAY_GROWTH);
     return new Pause(delay, now + (long) (delay * (1 + context.random())));

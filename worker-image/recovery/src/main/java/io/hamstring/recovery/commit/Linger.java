@@ -13,7 +13,10 @@ final class Linger {
   /** How long a batch that is being processed may delay the commit. */
   private static final long GRACE_NANOS = 2_000_000;
 
-  /** The producer thread commits after this time without a signal, as when the loop is blocked. */
+  /**
+   * The producer thread commits after this long without a signal, for example if the loop is
+   * blocked.
+   */
   private static final Duration MAX_WAIT = Duration.ofMillis(25);
 
   private static final long SIGNAL_INTERVAL_NANOS = 5_000_000;
@@ -25,9 +28,9 @@ final class Linger {
   private long signalledAt;
 
   /**
-   * Waits for more records until {@code time}.
+   * Keeps the transaction open for more records until {@code time}.
    *
-   * @param paced whether few are expected, so that the producer thread has time to spare
+   * @param paced whether few records are expected, so that the producer thread has idle time
    */
   void until(long time, boolean paced) {
     deadline = time;
@@ -64,7 +67,10 @@ final class Linger {
     signal.release();
   }
 
-  /** Waits for a batch or the end. Returns false if the transaction should not wait any longer. */
+  /**
+   * Waits for another batch or for {@link #end}. Returns false if the transaction should not wait
+   * any longer.
+   */
   boolean await(ProducerClient producer) {
     return isActive && producer.await(signal, MAX_WAIT);
   }

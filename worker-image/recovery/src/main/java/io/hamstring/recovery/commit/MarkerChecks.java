@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Decides when the producer thread looks for lost markers without a failure: regularly, and when
- * the worker stops. Used by the loop thread only.
+ * Schedules the producer thread's routine checks for lost transaction markers, which run
+ * periodically and at shutdown. Used by the loop thread only.
  */
 final class MarkerChecks {
-  /** A worker also has to stop while Kafka is away. */
+  /** Limits the final check, so that a worker can shut down while Kafka is unavailable. */
   private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   private final LoopContext context;
@@ -25,19 +25,21 @@ final class MarkerChecks {
     this.afterCheck = afterCheck;
   }
 
-  /** The consumer joins its group meanwhile. */
+  /** Records the partition leaders in the background, while the consumer joins its group. */
   void producerOpened() {
     start(writer::noteLeaders);
   }
 
-  /** Call it between two transactions. */
+  /** Starts a periodic check if one is due. Must be called between transactions. */
   void startIfDue(long now) {
     if (running == 0 && now - endedAt >= TransactionMarkers.ROUND.toNanos()) {
       start(writer::checkMarkers);
     }
   }
 
-  /** Starts the last check once, and returns whether the worker need not wait for it any longer. */
+  /**
+   * Starts the final check on the first call. Returns whether the worker can stop waiting for it.
+   */
   boolean finish(long now) {
     if (stopDeadline.isEmpty()) {
       stopDeadline = OptionalLong.of(now + LAST_CHECK_TIMEOUT.toNanos());
@@ -46,7 +48,10 @@ final class MarkerChecks {
     return running == 0 || (now - stopDeadline.getAsLong() >= 0 && !writer.isWritingMarkers());
   }
 
-  /** After a failure, the next check or transaction tries again. */
+  /**
+   * Runs a check on the producer thread. A failed check is retried by the next check or
+   * transaction.
+   */
   private void start(Runnable check) {
     running++;
     context.runOnProducerThread(

@@ -16,12 +16,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The processed batches that are in no open transaction: those that wait for one, those of an
- * aborted one, and those whose dead letters wait for their topic. Used by the loop thread only.
+ * The processed batches that are not in an open transaction: batches waiting for the next
+ * transaction, batches of an aborted transaction, and batches whose dead-letter topic is
+ * unavailable. Used by the loop thread only.
  */
 public final class PendingBatches {
 
-  /** More records than these would only fill the memory while a transaction is being written. */
+  /**
+   * Limits the records waiting for a transaction. More would only use memory while the previous
+   * transaction is being written.
+   */
   private static final int MAX_WAITING_RECORDS = 20_000;
 
   private static final long MAX_WAITING_BYTES = 8L << 20;
@@ -30,7 +34,7 @@ public final class PendingBatches {
   private final BiConsumer<Partition, Position> seek;
   private final ArrayDeque<ProcessedBatch> waiting = new ArrayDeque<>();
 
-  /** Each is the last batch of its partition. */
+  /** The batches waiting for the dead-letter topic. Each is the last batch of its partition. */
   private final List<ProcessedBatch> held = new ArrayList<>();
 
   private Transaction aborted;
@@ -39,14 +43,15 @@ public final class PendingBatches {
   private long quickBytes;
 
   /**
-   * @param seek moves the consumer back to records that an aborted transaction had freed
+   * @param seek moves the consumer back to records that an aborted transaction had already released
+   *     from memory
    */
   public PendingBatches(AssignedPartitions partitions, BiConsumer<Partition, Position> seek) {
     this.partitions = partitions;
     this.seek = seek;
   }
 
-  /** Whether nothing waits that the next transactions could commit. */
+  /** Whether there are no waiting or aborted batches. Held batches do not count. */
   boolean isEmpty() {
     return waiting.isEmpty() && aborted == null;
   }
@@ -56,7 +61,7 @@ public final class PendingBatches {
     return Collections.unmodifiableCollection(waiting);
   }
 
-  /** Null if none waits. */
+  /** The first waiting batch, or null. */
   ProcessedBatch first() {
     return waiting.peekFirst();
   }
@@ -65,7 +70,7 @@ public final class PendingBatches {
     return quickBytes;
   }
 
-  /** The size of all their output records. */
+  /** The total size of the output records of all waiting, aborted and held batches. */
   long outputBytes() {
     long bytes = outputBytes + (aborted == null ? 0 : aborted.outputBytes());
     for (var batch : held) {
@@ -101,12 +106,12 @@ public final class PendingBatches {
     held.add(batch);
   }
 
-  /** Whether dead letters wait for their topic. */
+  /** Whether any dead letters are waiting for the dead-letter topic. */
   public boolean hasHeldBatches() {
     return !held.isEmpty();
   }
 
-  /** Lets the dead letters be written, and their partitions continue. */
+  /** Queues the held batches for the next transaction, and unblocks their partitions. */
   public void releaseHeldBatches() {
     for (var batch : held) {
       add(batch);
@@ -115,7 +120,7 @@ public final class PendingBatches {
     held.clear();
   }
 
-  /** Drops the batches of partitions whose epoch has ended, and returns their number. */
+  /** Drops the batches from earlier partition assignments, and returns their number. */
   int dropStale() {
     return remove(batch -> !isCurrent(batch)).size();
   }
@@ -186,9 +191,7 @@ public final class PendingBatches {
     return dropped;
   }
 
-  /**
-   * Processes all uncommitted batches of a partition again. No transaction may have any of them.
-   */
+  /** Reprocesses all uncommitted batches of a partition. They must not be in a transaction. */
   void reprocess(PartitionState partition) {
     var batches = remove(batch -> batch.inFlight().partition().equals(partition.partition));
     partition

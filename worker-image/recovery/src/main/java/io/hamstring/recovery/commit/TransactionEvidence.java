@@ -3,21 +3,23 @@ package io.hamstring.recovery.commit;
 import io.hamstring.recovery.client.TransactionAdmin.Outcome;
 
 /**
- * What a partition shows of one producer's transactions, and which marker it needs. A marker ends
- * all records that the producer has left open there, whichever transaction they belong to.
+ * What a partition's offsets reveal about one producer's transactions, and which transaction marker
+ * the partition requires. A marker completes all records that the producer has left open in the
+ * partition, whichever transaction they belong to.
  *
- * @param commits the transactions that were committed before the failed one
- * @param failed the transaction that was aborted, or whose commit was not answered
- * @param isAcknowledged whether the partition has certainly received records of that transaction
+ * @param commits the state of the transactions committed before the failed one
+ * @param failed the state of the transaction that was aborted, or whose commit got no response
+ * @param isAcknowledged whether the partition is known to have received records of the failed
+ *     transaction
  */
 record TransactionEvidence(State commits, State failed, boolean isAcknowledged) {
 
-  /** Whether records have got their marker. */
+  /** Whether a transaction's marker has been written to the partition. */
   enum State {
-    /** They have, or there are none. */
+    /** The marker was written, or the transaction has no records in the partition. */
     ENDED,
     OPEN,
-    /** It cannot be seen, for example behind an older open transaction of another producer. */
+    /** The state is unknown, for example because another producer has an older open transaction. */
     HIDDEN
   }
 
@@ -31,8 +33,10 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
   }
 
   /**
-   * @param outcome that of the failed transaction
-   * @param isLastChance whether the transactional ID may never be used again
+   * Decides which marker to write, if any.
+   *
+   * @param outcome the outcome of the failed transaction
+   * @param isLastChance whether the transactional ID might never be used again
    */
   Action action(Outcome outcome, boolean isLastChance) {
     if (failed == State.ENDED) {
@@ -52,11 +56,11 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
   }
 
   /**
-   * Kafka writes each marker while a partition keeps its leader. What the partition shows counts
-   * more.
+   * Marks transactions as ended if the partition has kept its leader, because Kafka loses no marker
+   * in that case. A transaction that is visibly open takes precedence.
    *
-   * @param sinceCommit whether it has kept its leader since before the last committed transaction
-   * @param sinceFailed the same for the failed one
+   * @param sinceCommit whether the leader is unchanged since before the last committed transaction
+   * @param sinceFailed whether the leader is unchanged since before the failed transaction
    */
   TransactionEvidence withSameLeader(boolean sinceCommit, boolean sinceFailed) {
     if (commits == State.OPEN || failed == State.OPEN) {
@@ -69,7 +73,8 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
   private Action afterAbort() {
     return switch (commits) {
       case ENDED -> Action.ABORT;
-      // The abort went to each partition with its records, and would have ended the commits too.
+      // An abort marker is sent to each partition that received records, and would also have ended
+      // the committed transactions there.
       case OPEN -> isAcknowledged ? Action.WAIT : Action.COMMIT;
       // Where the coordinator had to write an abort marker, a second one changes nothing.
       case HIDDEN -> isAcknowledged ? Action.ABORT : Action.WAIT;

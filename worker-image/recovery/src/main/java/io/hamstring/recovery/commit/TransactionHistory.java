@@ -18,40 +18,50 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Where the transactions of one transactional ID have written, until their markers are seen. It
- * tells them from those of other producers by their first offsets: the last stable offset of a
- * partition is the first offset of its oldest open transaction.
+ * Tracks where the transactions of one transactional ID have written, until their markers are
+ * confirmed. The transactions are identified by their first offsets, because a partition's last
+ * stable offset is the first offset of its oldest open transaction.
  */
 final class TransactionHistory {
 
-  /** Several markers in a row are lost only while a replaced leader still accepts records. */
+  /**
+   * The number of commits to remember. Consecutive markers are lost only while a stale leader still
+   * accepts records.
+   */
   private static final int COMMITS_PER_PARTITION = 64;
 
   private final Map<Partition, Deque<Long>> commits = new HashMap<>();
   private Map<Partition, CommittedOffset> committedOffsets = Map.of();
   private Failed failed = Failed.NONE;
 
-  /** Also for {@code GROUP_OFFSETS}. Its marker ends the earlier commits too. */
+  /**
+   * The latest commit per partition, including {@code GROUP_OFFSETS}. Its marker also ends all
+   * earlier commits.
+   */
   private final Map<Partition, LastCommit> lastCommits = new HashMap<>();
 
-  /** From before the failed transaction, or before the next one. */
+  /** The leader epochs read before the failed transaction, or else before the next one. */
   private Map<Partition, LeaderEpoch> leaders = Map.of();
 
-  /** For each partition, an offset that all its unchecked records are below. */
+  /**
+   * For each partition, an upper bound on the offsets of the records whose markers are unconfirmed.
+   */
   private final Map<Partition, Long> bounds = new HashMap<>();
 
   private long round;
 
   /**
-   * @param leader from before its records were written; null if it is unknown
+   * The latest commit in a partition.
+   *
+   * @param leader the leader epoch from before the records were written; null if unknown
    */
   private record LastCommit(long round, LeaderEpoch leader) {}
 
   /**
-   * A transaction that was aborted, or whose commit was not answered.
+   * A transaction that was aborted, or whose commit got no response.
    *
    * @param written the first offset in each partition, or {@code UNACKNOWLEDGED}
-   * @param offsets those that the group's coordinator has, or may have
+   * @param offsets the input offsets that the group coordinator has or may have received
    */
   record Failed(
       Map<Partition, Long> written,
@@ -84,17 +94,20 @@ final class TransactionHistory {
     bounds.clear();
   }
 
-  /** Only between transactions, and not while a failed one is unchecked. */
+  /**
+   * Records the leader epochs. Call only between transactions, and not while a failed transaction
+   * is unchecked.
+   */
   void leadersSeen(Map<Partition, LeaderEpoch> current) {
     leaders = current;
   }
 
-  /** Counts the regular checks, which give commits their age. */
+  /** Starts the next periodic check. The age of a commit is measured in these rounds. */
   long nextRound() {
     return ++round;
   }
 
-  /** The partitions that have had no commit for so many whole rounds. */
+  /** The partitions without a commit in the last {@code rounds} complete rounds. */
   Set<Partition> quietFor(int rounds) {
     var quiet = new TreeSet<>(lastCommits.keySet());
     quiet.removeIf(partition -> round - lastCommits.get(partition).round <= rounds);
@@ -106,7 +119,10 @@ final class TransactionHistory {
   }
 
   /**
-   * @param current read after the coordinator has completed all transactions; null if unknown
+   * Refines the evidence by checking whether the partition has kept its leader.
+   *
+   * @param current the leader epoch, read after the coordinator completed all transactions; null if
+   *     unknown
    */
   TransactionEvidence withLeader(
       Partition partition, TransactionEvidence seen, LeaderEpoch current) {
@@ -118,7 +134,10 @@ final class TransactionHistory {
         last != null && current.equals(last.leader), current.equals(leaders.get(partition)));
   }
 
-  /** Whether readers have passed all that the partition had at the first such call. */
+  /**
+   * Whether the last stable offset has reached the high watermark seen by the first call since the
+   * last transaction.
+   */
   boolean haveReadersPassed(Partition partition, Range range) {
     return range.end() >= bounds.merge(partition, range.highWatermark(), Math::min);
   }
@@ -191,13 +210,17 @@ final class TransactionHistory {
             && !visible.metadata().equals(own.metadata()));
   }
 
-  /** After a truncation, the earlier offset is the higher one. */
+  /** Compares leader epochs, because after a truncation the older commit has the higher offset. */
   private static boolean isOfEarlierLeader(CommittedOffset visible, CommittedOffset own) {
     int epoch = visible.position().leaderEpoch();
     return epoch >= 0 && epoch < own.position().leaderEpoch();
   }
 
-  /** One marker ends all offsets, and a later owner starts only when its partition is stable. */
+  /**
+   * Whether the failed transaction's offsets have a marker. If they were acknowledged, proof for
+   * one partition is enough: a single marker ends all offsets, and a later owner starts only once
+   * its partition's offset is stable.
+   */
   private boolean haveFailedOffsetsEnded(GroupOffsets group) {
     if (!failed.areOffsetsAcknowledged) {
       return failed.offsets.keySet().stream().noneMatch(group.unstable()::contains);

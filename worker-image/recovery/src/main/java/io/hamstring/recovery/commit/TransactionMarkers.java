@@ -23,31 +23,35 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Makes sure that transactions have ended in their partitions. Kafka 4.3 and 4.4 skip the marker of
- * a partition without a leader, and still complete the transaction (KAFKA-20734). The producer's
- * next marker then decides about those records too, so a commit would make aborted records visible.
- * Used by the producer thread only, except for {@link #obstacle} and {@link #isWriting}.
+ * Ensures that each transaction's commit or abort marker reaches all its partitions. Kafka 4.3 and
+ * 4.4 skip the marker of a partition without a leader, and still complete the transaction
+ * (KAFKA-20734). The producer's next marker then applies to those records too, so a commit would
+ * make aborted records visible. Used by the producer thread only, except for {@link #obstacle} and
+ * {@link #isWriting}.
  *
  * <p>There are two proofs that no marker was lost: each broker is older than 4.3, or the partition
  * has the same leader epoch as before the write. Both epochs come from the coordinator, because its
- * view decides.
+ * view determines whether a marker is skipped.
  */
 final class TransactionMarkers {
 
-  /** A check without a failure must not hold up the next transaction for long. */
+  /** The timeout for routine checks, which must not delay the next transaction for long. */
   private static final Duration QUICK_CHECK = Duration.ofSeconds(1);
 
   /** The time between two calls of {@link #checkCommits}. */
   static final Duration ROUND = Duration.ofSeconds(5);
 
-  /** A commit returns before its markers are written. */
+  /**
+   * The rounds to wait before checking a commit, because a commit returns before its markers are
+   * written.
+   */
   private static final int ROUNDS_FOR_MARKERS = 2;
 
   private static final int ROUNDS_BETWEEN_LEADERS = 12;
 
   private TransactionAdmin admin;
 
-  /** The latest answer, or null. */
+  /** Whether the brokers can lose markers, according to the latest response; null if unknown. */
   private BrokerKind brokers;
 
   /** The topics for which {@link #noteLeaders} has succeeded; null if it has to be repeated. */
@@ -57,7 +61,7 @@ final class TransactionMarkers {
 
   private TransactionHistory history = new TransactionHistory();
 
-  /** The failed transaction, until the producer can say where it has written. */
+  /** The failed transaction, kept until the partitions that it wrote to are known. */
   private Failure failure;
 
   private Outcome outcome = Outcome.ABORTED;
@@ -72,7 +76,10 @@ final class TransactionMarkers {
       boolean areOffsetsAcknowledged,
       boolean mayBeCommitted) {}
 
-  /** Follows a new producer. Nothing can be done for a transactional ID after it is replaced. */
+  /**
+   * Switches to a new producer. If the transactional ID has changed, the old ID's history is
+   * dropped, because its transactions can no longer be repaired.
+   */
   void producerOpened(Optional<TransactionAdmin> next) {
     if (admin != null && next.filter(this::hasSameId).isEmpty()) {
       history = new TransactionHistory();
@@ -104,7 +111,9 @@ final class TransactionMarkers {
     return failure != null || history.hasFailed() || isFenced || obstacle != null;
   }
 
-  /** Whether a new producer is needed, because markers were written in the name of the last one. */
+  /**
+   * Whether a new producer is required, because checking or writing markers fenced the last one.
+   */
   boolean hasFencedProducer() {
     return isFenced;
   }
@@ -114,16 +123,19 @@ final class TransactionMarkers {
     return Optional.ofNullable(obstacle);
   }
 
-  /** Whether a marker's own transaction may be open. Its timeout would abort committed records. */
+  /**
+   * Whether the transaction used to write markers may be open. If it timed out, it would abort
+   * committed records.
+   */
   boolean isWriting() {
     return isWriting;
   }
 
   /**
-   * Remembers the leaders before records are written. A failure does no harm, because an unknown
-   * leader counts as changed.
+   * Records the leader epochs before records are written. A failure does no harm, because an
+   * unknown leader counts as changed.
    *
-   * @param timeout null for that of all other calls
+   * @param timeout null for the default timeout
    */
   void noteLeaders(Duration timeout) {
     if (admin == null || isDue()) {
@@ -138,7 +150,10 @@ final class TransactionMarkers {
     notedTopics = topics;
   }
 
-  /** A downgrade brings no marker back, so an affected broker is remembered. */
+  /**
+   * Classifies the brokers. {@code AFFECTED} is kept once seen, because a downgrade does not
+   * restore lost markers.
+   */
   private BrokerKind askBrokers(Duration timeout) {
     if (brokers != BrokerKind.AFFECTED) {
       brokers = admin.askOneBroker(timeout);
@@ -147,8 +162,8 @@ final class TransactionMarkers {
   }
 
   /**
-   * Writes the markers that older commits are seen to lack. Partitions with steady traffic need no
-   * check, because the next commit brings a marker.
+   * Writes the markers that are missing from older commits. Partitions with steady traffic require
+   * no check, because the next commit writes a marker.
    */
   void checkCommits() {
     if (admin == null) {
@@ -174,9 +189,11 @@ final class TransactionMarkers {
   }
 
   /**
-   * Ends the failed transaction in all its partitions, and committed ones where that is needed.
+   * Writes the failed transaction's missing markers, and those of committed transactions where
+   * required.
    *
-   * @param isProducerClosed if not, the failed transaction was aborted
+   * @param isProducerClosed whether the producer is closed; if it is open, it has aborted the
+   *     failed transaction
    * @throws KafkaCallException if the failed transaction may still be open somewhere
    */
   void end(boolean isProducerClosed) {
@@ -193,7 +210,8 @@ final class TransactionMarkers {
       if (failure != null) {
         learnOutcome();
       }
-      // Releases and leaders prove something only after the coordinator has sent its markers.
+      // Broker releases and leader epochs are valid evidence only after the coordinator has sent
+      // its markers.
       awaitCompletion(isProducerClosed);
       if (mayLoseMarkers()) {
         check(isProducerClosed);
@@ -222,7 +240,10 @@ final class TransactionMarkers {
     failure = null;
   }
 
-  /** Fencing waits for it too, and also stops late requests of a closed producer. */
+  /**
+   * Waits until the coordinator has completed the last transaction. Fencing also waits for that,
+   * and blocks delayed requests from a closed producer.
+   */
   private void awaitCompletion(boolean isProducerClosed) {
     if ((isProducerClosed && history.hasFailed()) || admin.awaitOutcome() == Outcome.UNKNOWN) {
       isFenced = true;
@@ -245,7 +266,10 @@ final class TransactionMarkers {
     return evidence;
   }
 
-  /** Looks for other proof where a partition does not show whether its transactions have ended. */
+  /**
+   * Looks for other evidence where a partition's offsets do not show whether its transactions have
+   * ended.
+   */
   private void resolveHidden(
       Map<Partition, TransactionEvidence> evidence, Map<Partition, Range> ranges) {
     var hidden = ranges.keySet().stream().filter(one -> evidence.get(one).isHidden()).toList();
@@ -317,6 +341,8 @@ final class TransactionMarkers {
   }
 
   /**
+   * Explains why a transaction cannot be ended, with the remedy.
+   *
    * @param range null for the group's offsets
    */
   private String describe(Partition partition, TransactionEvidence seen, Range range) {

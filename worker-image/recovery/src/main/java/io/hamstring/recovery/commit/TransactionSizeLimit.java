@@ -4,25 +4,31 @@ import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 
 /**
- * Keeps transactions as small as the brokers can take in time. The limit shrinks after a timeout,
- * and after a transaction that a quota made slow. Slow commits alone do not shrink it, because busy
- * or distant brokers need large transactions most. Used by the loop thread only.
+ * Limits transactions to a size that the brokers can commit before the timeout. The limit shrinks
+ * after a timeout, and after a transaction that a quota made slow. Slow commits alone do not shrink
+ * it, because busy or distant brokers need large transactions most. Used by the loop thread only.
  */
 public final class TransactionSizeLimit {
 
   private static final long FIRST_BYTES = 1 << 20;
   private static final long MIN_BYTES = 1 << 10;
 
-  /** Under a quota, a transaction should take this part of the shortest timeout. */
+  /**
+   * Under a quota, the target duration of a transaction is the shortest timeout divided by this
+   * value.
+   */
   private static final int TIMEOUT_DIVISOR = 5;
 
   private static final int DIVISOR_AFTER_TIMEOUT = 16;
   private static final double GROWTH = 2;
 
-  /** A quota allows bursts, so one quick transaction says little. */
+  /**
+   * The limit grows slowly under a quota, because quotas allow bursts and one fast transaction
+   * proves little.
+   */
   private static final double GROWTH_UNDER_QUOTA = 1.1;
 
-  /** Shrinking continues only while it shortens transactions to this share. */
+  /** Shrinking continues only while each step cuts the transaction time below this fraction. */
   private static final double REQUIRED_GAIN = 0.9;
 
   private final GroupCommit configured;
@@ -31,7 +37,9 @@ public final class TransactionSizeLimit {
   /** Output bytes per input record; zero until the limit has shrunk. */
   private long bytesPerRecord;
 
-  /** How long the slow transaction took after which the limit last shrank, until one is quick. */
+  /**
+   * The duration of the slow transaction that last shrank the limit. Reset by a fast transaction.
+   */
   private long tookBeforeShrinking = Long.MAX_VALUE;
 
   TransactionSizeLimit(GroupCommit configured) {
@@ -50,7 +58,10 @@ public final class TransactionSizeLimit {
             configured.interval());
   }
 
-  /** The largest batch, because a transaction cannot be smaller than one batch. */
+  /**
+   * The maximum records per batch, which is limited because a transaction cannot be smaller than
+   * one batch.
+   */
   public int batchRecords() {
     return bytesPerRecord == 0
         ? Integer.MAX_VALUE
@@ -84,7 +95,10 @@ public final class TransactionSizeLimit {
     }
   }
 
-  /** A small transaction that was slow, as during an outage, says little about large ones. */
+  /**
+   * Shrinks the limit by a bounded factor, because a small transaction that was slow, for example
+   * during an outage, says little about large ones.
+   */
   private void shrinkTo(long bytes) {
     maxBytes = Math.max(Math.max(MIN_BYTES, maxBytes / DIVISOR_AFTER_TIMEOUT), bytes);
   }

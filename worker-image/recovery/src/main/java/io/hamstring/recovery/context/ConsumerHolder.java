@@ -15,7 +15,8 @@ public final class ConsumerHolder {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * Well below the 9 minutes after which clients close idle connections. It also detects an outage.
+   * Well below the 9 minutes after which clients close idle connections. The keep-alive request
+   * also detects outages.
    */
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(60);
 
@@ -65,7 +66,7 @@ public final class ConsumerHolder {
     return Optional.ofNullable(consumer);
   }
 
-  /** Calls the consumer, if there is one. A failure begins a recovery. */
+  /** Calls the consumer, if there is one. A failure starts a recovery. */
   public void useConsumer(Consumer<ConsumerClient> action) {
     try {
       consumer().ifPresent(action);

@@ -1,14 +1,18 @@
 package io.hamstring.recovery.context;
 
 /**
- * When a store is copied into its changelog, and how quickly.
+ * Controls when and how fast a store is copied into its changelog to shorten later restores.
  *
- * @param spareBytes a copy is due when a restore would read this much, plus a multiple of the store
- * @param storeFactor that multiple
- * @param sliceBytes what a transaction without changes copies at most
+ * @param spareBytes a copy is due when a restore would read this many bytes plus {@code
+ *     storeFactor} times the store size
+ * @param storeFactor the multiple of the store size in that threshold
+ * @param sliceBytes the maximum bytes copied by a transaction without state changes
  */
 public record CopyLimits(long spareBytes, int storeFactor, long sliceBytes) {
 
-  /** While a copy runs, the changelog grows by up to three more times the store. */
+  /**
+   * The default limits. During a copy, the changelog grows by up to another three times the store
+   * size.
+   */
   public static final CopyLimits DEFAULT = new CopyLimits(1 << 20, 3, 128 << 10);
 }

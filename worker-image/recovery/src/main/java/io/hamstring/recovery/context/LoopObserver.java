@@ -3,16 +3,19 @@ package io.hamstring.recovery.context;
 import io.hamstring.stage.Partition;
 
 /**
- * Receives single measurements that the worker's report only sums up or leaves out. Called on the
- * loop thread, so it must not block.
+ * Receives individual measurements that the worker's report aggregates or omits. Called on the loop
+ * thread, so implementations must not block.
  */
 public interface LoopObserver {
 
   LoopObserver NONE = new LoopObserver() {};
 
-  /** What is timed. */
+  /** The measured durations. */
   enum Latency {
-    /** A call of the stage; of several quick ones in a turn, the last. */
+    /**
+     * The stage's processing time for a batch. If a call covers several batches, only the last is
+     * measured.
+     */
     BATCH,
     /** A transaction, from its start until it is committed. */
     COMMIT,
@@ -26,19 +29,19 @@ public interface LoopObserver {
   enum PauseReason {
     /** The stage is slower than the input. */
     QUEUE_FULL,
-    /** The worker's memory for records is used up. */
+    /** The worker's memory budget for records is exhausted. */
     MEMORY,
-    /** The partition cannot continue, or cannot be read. */
+    /** The partition is blocked, or cannot be read. */
     WAITING
   }
 
-  /** Why the group has assigned partitions. */
+  /** The cause of a rebalance. */
   enum RebalanceReason {
     /** The worker has joined after its start, or because it is no longer a standby. */
     JOINED,
     /** The worker has joined again after a failure. */
     RECOVERY,
-    /** The worker has asked for the partitions of a removed member. */
+    /** The worker rejoined to take over the partitions of a removed member. */
     TAKEOVER,
     /** Another member has joined or left, or the topics have changed. */
     GROUP_CHANGED
@@ -46,7 +49,7 @@ public interface LoopObserver {
 
   default void took(Latency latency, long nanos) {}
 
-  /** The partition has been paused for this much more time. */
+  /** Reports additional time for which a partition was paused. */
   default void paused(Partition partition, PauseReason reason, long nanos) {}
 
   default void rebalanced(RebalanceReason reason) {}

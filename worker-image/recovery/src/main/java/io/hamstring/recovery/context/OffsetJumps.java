@@ -4,7 +4,7 @@ import io.hamstring.contract.report.OffsetJump;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Keeps the latest jumps for the worker's report. Used by the loop thread only. */
+/** Keeps the latest offset jumps for the worker's report. Used by the loop thread only. */
 public final class OffsetJumps {
 
   private static final int CAPACITY = 128;

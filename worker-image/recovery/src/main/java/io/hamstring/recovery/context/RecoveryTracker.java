@@ -24,7 +24,10 @@ import java.util.function.Consumer;
  */
 public final class RecoveryTracker {
 
-  /** Longer than a poll of an idle worker, and shorter than the operator's patience. */
+  /**
+   * A longer pause of the loop counts as a freeze. This is longer than an idle poll, and shorter
+   * than the time after which the operator fences a worker.
+   */
   private static final Duration FREEZE = Duration.ofSeconds(2);
 
   private final LoopContext context;
@@ -35,13 +38,16 @@ public final class RecoveryTracker {
   private boolean stepPending;
   private long lastRunAt;
 
-  /** Whether the process has stood still since it last lost a producer. */
+  /** Whether the process was frozen since it last lost a producer. */
   private boolean wasFrozen;
 
-  /** The group drops a member that stands still for this long, in nanoseconds. */
+  /** The group removes a member that is frozen for this long, in nanoseconds. */
   private final long membershipTimeout;
 
-  /** When the process continued after such a time; null once the loss is counted. */
+  /**
+   * When the process resumed after a freeze longer than {@link #membershipTimeout}; null once the
+   * lost membership has been counted.
+   */
   private Long expiredAt;
 
   public RecoveryTracker(
@@ -60,7 +66,7 @@ public final class RecoveryTracker {
     this.state = RecoveryState.initial(joinsGroup);
   }
 
-  /** Whether the first step of the plan has not started. */
+  /** Whether the next step of the recovery plan is waiting to be started. */
   public boolean isStepPending() {
     return stepPending;
   }
@@ -81,7 +87,8 @@ public final class RecoveryTracker {
     return state.isStable();
   }
 
-  // If another worker uses the same ID, each poll would fence the other one, again and again.
+  // Whether the worker is recovering from a fenced instance ID. It must not poll meanwhile, because
+  // two workers with the same ID would keep fencing each other.
   public boolean isFenced() {
     return state.ongoing().filter(plan -> plan.cause() == FailureKind.INSTANCE_FENCED).isPresent();
   }
@@ -105,8 +112,8 @@ public final class RecoveryTracker {
   }
 
   /**
-   * Notices when the process was frozen. The operator fences such a worker, so the next lost
-   * producer is no sign of another worker with the same ID.
+   * Records that the loop is running, and detects a preceding freeze. The operator fences a frozen
+   * worker, so the next lost producer does not indicate another worker with the same ID.
    */
   public void loopRuns() {
     long now = context.nanos();
@@ -141,7 +148,7 @@ public final class RecoveryTracker {
 
   /** Changes the state, and reports the start and the end of recoveries. */
   public void handle(RecoveryEvent event) {
-    // Steps of a plan may take long.
+    // A recovery step can take long, which must not be mistaken for a freeze later.
     loopRuns();
     var previous = state.unfinished();
     var previousCause = previous.map(OngoingRecovery::cause).orElse(null);
@@ -170,7 +177,10 @@ public final class RecoveryTracker {
             });
   }
 
-  /** After a long freeze, a timeout can close the consumer before it reports its loss. */
+  /**
+   * Counts a membership that expired during a long freeze. A timeout can close the consumer before
+   * the consumer reports the loss itself.
+   */
   private void countExpiredMembership(OngoingRecovery recovery) {
     if (expiredAt == null || !recovery.steps().contains(RecoveryStep.CLOSE_CONSUMER)) {
       return;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What one of the threads for the producer, for requests and for restores is doing.
+ * A task running on the producer, request or restore thread.
  *
- * @param thread its name
- * @param startedAt on the monotonic clock
+ * @param thread the thread's name
+ * @param startedAt the start time on the monotonic clock
  */
 public record RunningTask(String thread, long startedAt, Supplier<List<StackTraceElement>> stack) {}

@@ -29,7 +29,10 @@ final class DataErrors {
           "tools.jackson.core.exc.StreamReadException",
           "tools.jackson.databind.DatabindException");
 
-  /** For an older {@code sidecar.py}, which only names the exception and does not reject. */
+  /**
+   * Python's data errors, for older copies of {@code sidecar.py}, which report the exception type
+   * but do not reject the record.
+   */
   private static final Set<String> OF_PYTHON =
       Set.of(
           "AttributeError",
@@ -45,7 +48,7 @@ final class DataErrors {
 
   private DataErrors() {}
 
-  /** Does not look at its causes. */
+  /** Whether the exception itself, ignoring its causes, indicates malformed data. */
   static boolean isDataError(Throwable thrown) {
     if (thrown instanceof RemoteFailure remote) {
       return OF_PYTHON.contains(remote.remoteType());

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Creates dead letters, and smaller ones after the topic has refused them. */
+/** Creates dead letters, and shrinks those that the dead-letter topic has rejected. */
 final class DeadLetters {
 
   private static final int MAX_MESSAGE_LENGTH = 1_000;
@@ -33,7 +33,7 @@ final class DeadLetters {
   private final boolean namesOriginal;
   private final OutputLimit limit;
 
-  /** The IDs of records whose next dead letter leaves something out. */
+  /** The IDs of the records whose next dead letter omits the stack trace or the body. */
   private final Set<String> withoutStackTrace = new HashSet<>();
 
   private final Set<String> withoutBody = new HashSet<>();
@@ -55,7 +55,8 @@ final class DeadLetters {
 
   /**
    * Creates the dead letter of a poison record: its key and value, with headers that say where it
-   * came from and why it failed. If it was too large, it only names its place in the input topic.
+   * came from and why it failed. If the result is too large, the stack trace is omitted, and then
+   * the key and value.
    */
   OutputRecord of(RecordFailure failure) {
     var id = failure.record().id();
@@ -106,13 +107,13 @@ final class DeadLetters {
     }
     var key = includeBody ? record.key() : null;
     var value = includeBody ? record.value() : null;
-    // A header contains the original time. The retention must count from now, so that a person can
-    // still read the record.
+    // Use the current time, so that retention does not delete the dead letter before anyone can
+    // read it. A header contains the original timestamp.
     return new OutputRecord(topic, key, value, headers, record, 0)
         .withTimestamp(OutputRecord.TIME_OF_WRITING);
   }
 
-  /** The type of the exception. A rejection has the part of its reason before the first colon. */
+  /** The exception type. For a rejection, the part of the reason before the first colon. */
   static String typeOf(RecordFailure failure) {
     int colon = failure.reason().indexOf(':');
     return Optional.ofNullable(failure.thrown())
@@ -130,7 +131,7 @@ final class DeadLetters {
     headers.add(new RecordHeader(name, value.toString().getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** The first frames of each cause, so that the deepest one is not cut off. */
+  /** Formats the top frames of each cause, so that the root cause is not cut off. */
   private static String stackTrace(Throwable thrown) {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)

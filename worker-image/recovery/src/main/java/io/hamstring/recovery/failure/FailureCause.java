@@ -15,35 +15,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an exception of the stage says about how its call has ended. Its causes count too, because
- * lambdas and serdes wrap exceptions, up to the first exception of the stage API: there the stage
- * has said it. If they say different things, the first constant wins.
+ * Classifies an exception thrown by a stage. Lambdas and serdes wrap exceptions, so the cause chain
+ * is inspected too, up to the first stage API exception, which is the stage's own classification.
+ * If several constants apply, the first one wins.
  */
 public enum FailureCause {
   /** Something that the stage calls is unavailable. No attempt is counted. */
   OUTAGE,
-  /** The stage cannot load its code. Its partition waits. */
+  /** The stage cannot load its code. The partition is blocked. */
   STAGE,
-  /** A process that all partitions need has ended during the call. */
+  /** A process that all partitions depend on, such as a sidecar, exited during the call. */
   CRASH,
   /** The stage cannot tell whether a record is at fault. */
   UNDECIDED,
   /**
-   * The service or the record may be slow, or the service says "try later". Other records prove
-   * nothing, because they may be quicker or not need the service. A lost optimistic lock counts
-   * too: the success of others is its cause.
+   * The service or the record is slow, or the service responded with "try later". Successes of
+   * other records prove nothing, because they may be faster or not use the service. Optimistic lock
+   * failures are included, because they are caused by other records succeeding.
    */
   TIMEOUT,
   /** The record can never be processed. */
   RECORD,
   /** The record conflicts with data that may still change. */
   CONFLICT,
-  /** Other records have to show whether there is an outage. */
+  /** The results of other records must show whether the record or an outage is the cause. */
   UNKNOWN;
 
   private static final int MAX_CAUSES = 20;
 
-  /** By name, because a program need not have the modules and libraries of these classes. */
+  /**
+   * The exceptions that indicate an outage. They are matched by name, because their modules and
+   * libraries may be absent at runtime.
+   */
   private static final Set<String> OUTAGES =
       Set.of(
           ProcessorUnavailableException.class.getName(),
@@ -60,15 +63,16 @@ public enum FailureCause {
           "org.apache.kafka.common.errors.ThrottlingQuotaExceededException");
 
   /**
-   * Connection, read-only server, rollback, resources, lock and shutdown; without a protocol
-   * violation and a broken constraint, which a record can cause.
+   * The SQLSTATEs for connection failures, read-only servers, rollbacks, insufficient resources,
+   * lock timeouts and shutdowns. Protocol and constraint violations are excluded, because a record
+   * can cause them.
    */
   private static final Pattern TRANSIENT_SQL_STATES =
       Pattern.compile("(?!08P01|40002)(08...|25006|40...|53...|55P03|57P0.)");
 
   private static final Pattern SQL_TIMEOUTS = Pattern.compile("57014|HYT0.");
 
-  /** Those of JPA, Spring and Hibernate. */
+  /** The optimistic lock exceptions of JPA, Spring and Hibernate. */
   private static final Pattern OPTIMISTIC_LOCKS =
       Pattern.compile(
           ".*(OptimisticLock|OptimisticLockingFailure|OptimisticEntityLock|hibernate\\.StaleState)Exception");
@@ -77,7 +81,10 @@ public enum FailureCause {
   private static final Set<Integer> READ_ONLY_IN_MYSQL = Set.of(1290, 1836);
   private static final Pattern GENERAL_SQL_ERROR = Pattern.compile("HY000");
 
-  /** With {@code rejectDataErrors}, a data error is the record's unless more is known. */
+  /**
+   * Classifies an exception. With {@code rejectDataErrors}, a data error that would otherwise be
+   * {@link #UNKNOWN} is {@link #RECORD}.
+   */
   public static FailureCause of(Throwable thrown, boolean rejectDataErrors) {
     var cause = of(thrown);
     return cause == UNKNOWN && rejectDataErrors && causes(thrown).anyMatch(DataErrors::isDataError)
@@ -118,8 +125,8 @@ public enum FailureCause {
   }
 
   /**
-   * Hibernate's merge throws the exception of a lost race if the entity already has an outdated
-   * version. That version usually comes from the record, so waiting does not help.
+   * Whether Hibernate's merge threw the exception, which it does for an entity with an outdated
+   * version. That version usually comes from the record, so retrying does not help.
    */
   private static boolean isRefusedMerge(Throwable cause) {
     return Stream.of(cause.getStackTrace())
@@ -127,17 +134,20 @@ public enum FailureCause {
         .anyMatch(frame -> frame.getClassName().matches("org\\.hibernate\\..*MergeEventListener"));
   }
 
-  /** The HTTP status with which a service has said "try later". */
+  /** The HTTP status in the cause chain that means "try later", if any. */
   static Optional<Integer> tryLaterIn(Throwable thrown) {
     return causes(thrown).flatMap(cause -> HttpStatuses.tryLaterOf(cause).stream()).findFirst();
   }
 
-  /** The reason for a dead letter or a wait. */
+  /** The reason to report in a dead letter or for a blocked partition. */
   public static String describe(Throwable thrown) {
     return statedIn(thrown).map(Throwable::getMessage).orElseGet(thrown::toString);
   }
 
-  /** The type of what the user's code or a database has thrown; empty for a stage's rejection. */
+  /**
+   * The type of the exception thrown by the user's code or a database; empty if the stage rejected
+   * the record.
+   */
   static Optional<String> exceptionType(Throwable thrown) {
     var stated = statedIn(thrown).orElse(null);
     if (stated == null) {
@@ -157,7 +167,10 @@ public enum FailureCause {
         : thrown.getClass().getName();
   }
 
-  /** The types of all causes and where they were thrown. Messages often name the record. */
+  /**
+   * Identifies a kind of failure by the type and top frame of each cause. Messages are excluded,
+   * because they often quote the record.
+   */
   static String signature(Throwable thrown) {
     return causes(thrown)
         .map(cause -> typeOf(cause) + Stream.of(cause.getStackTrace()).limit(1).toList())
@@ -227,7 +240,10 @@ public enum FailureCause {
         && states.matcher(String.valueOf(((SQLException) cause).getSQLState())).matches();
   }
 
-  /** MySQL and MariaDB have only a general state for these errors. */
+  /**
+   * Matches vendor error codes, because MySQL and MariaDB report only a general SQLSTATE for these
+   * errors.
+   */
   private static boolean hasVendorCode(Throwable cause, Set<Integer> codes) {
     return hasSqlState(cause, GENERAL_SQL_ERROR)
         && codes.contains(((SQLException) cause).getErrorCode());

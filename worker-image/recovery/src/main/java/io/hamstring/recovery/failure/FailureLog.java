@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Has failures of records logged: a few each minute, and the first of each kind of exception. Used
- * by the loop thread only.
+ * Rate-limits the logging of record failures to a few per minute, plus the first of each kind of
+ * exception. Used by the loop thread only.
  */
 public final class FailureLog {
 
@@ -33,12 +33,18 @@ public final class FailureLog {
     this.periodEndsAt = context.nanos();
   }
 
-  /** The first report of a block is never left out, although it often follows many failures. */
+  /**
+   * Logs that a record blocks its partition. The first such message bypasses the rate limit,
+   * because it often follows many failures.
+   */
   void logBlock(PartitionState partition, RecordFailure failure) {
     log(failure, "blocks its partition", !partition.isBlockedAt(failure.record()));
   }
 
-  /** Each one is logged, because a thread has at most one in the time of the deadline. */
+  /**
+   * Logs a cancelled call. No rate limit is required, because each thread has at most one
+   * cancellation per deadline.
+   */
   void logCancellation(Call call, Duration deadline) {
     var first = call.firstRecord();
     events.accept(

@@ -23,29 +23,36 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides what follows a failed call, for every kind of stage, from the partition's {@link
- * FailureHistory}. Several records are passed again in smaller calls. Used by the loop thread only.
+ * Decides how to handle a failed call, for every kind of stage, from the partition's {@link
+ * FailureHistory}. A failed call with several records is retried in smaller calls. Used by the loop
+ * thread only.
  *
  * <table>
  * <caption>A record that fails on its own</caption>
- * <tr><th>{@link FailureCause}<th>it is
+ * <tr><th>{@link FailureCause}<th>Handling of the record
  * <tr><td>{@code RECORD}<td>given up at once
  * <tr><td>{@code CONFLICT}<td>given up after the attempts of its batch
- * <tr><td>{@code UNKNOWN}<td>given up after its attempts, with {@link OutageEvidence proof} or after the tolerance
- * <tr><td>{@code TIMEOUT}<td>given up after its attempts and the tolerance
- * <tr><td>{@code UNDECIDED}, {@code CRASH}<td>reported, and tried without a limit
- * <tr><td>{@code OUTAGE}, {@code STAGE}<td>not blamed, and tried without a limit
+ * <tr><td>{@code UNKNOWN}<td>given up after its attempts, with {@link OutageEvidence proof} or after the outage tolerance
+ * <tr><td>{@code TIMEOUT}<td>given up after its attempts and the outage tolerance
+ * <tr><td>{@code UNDECIDED}, {@code CRASH}<td>reported, and retried indefinitely
+ * <tr><td>{@code OUTAGE}, {@code STAGE}<td>not blamed, and retried indefinitely
  * </table>
  */
 public final class FailurePolicy {
 
-  /** Keeps the report steady from one failing record to the next. */
+  /** How long a reported problem persists, so that it does not flap between failing records. */
   private static final Duration PROBLEM_LINGERS = Duration.ofSeconds(10);
 
-  /** An undecided record is reported after this time, even if slow calls leave it attempts. */
+  /**
+   * An undecided record is reported after this time, even if its calls are so slow that it has
+   * attempts left.
+   */
   private static final Duration REPORT_UNDECIDED_AFTER = Duration.ofSeconds(20);
 
-  /** Another call may have caused the first crash. During the second, no other was running. */
+  /**
+   * A record is reported after its second crash. A concurrent call may have caused the first, but
+   * the retry runs alone.
+   */
   private static final int CRASHES_TO_REPORT = 2;
 
   private final OnPoison onPoison;
@@ -59,17 +66,20 @@ public final class FailurePolicy {
   private long reportedAt;
   private long successAtReport;
 
-  /** Takes the records that get no further attempt. */
+  /** Handles the records that will not be retried. */
   public interface PoisonRecords {
 
-    /** Whether a poison record is passed now, and does not block its partition. */
+    /**
+     * Whether a poison record would be dead-lettered or skipped now, instead of blocking its
+     * partition.
+     */
     boolean canGiveUp(PartitionState partition, InputRecord record);
 
     /** Gives up the only record of a batch, or blocks the partition. */
     void giveUp(PartitionState partition, InFlightBatch batch, RecordFailure failure);
   }
 
-  /** A stage that never blocks calls nothing, and so has no outages. */
+  /** Creates the policy. A non-blocking stage calls no service, so its outage tolerance is zero. */
   public FailurePolicy(
       WorkerSettings.Stage stage,
       boolean isNonBlocking,
@@ -92,12 +102,12 @@ public final class FailurePolicy {
     evidence.callStarted(call);
   }
 
-  /** Reports a call at its interruption, because it may never return. */
+  /** Reports a call as soon as it is interrupted, because it may never return. */
   public void callCancelled(Call call, Duration deadline) {
     log.logCancellation(call, deadline);
   }
 
-  /** Adds a call that has returned to the partition's history, and says what follows it. */
+  /** Records a completed call in the partition's failure history, and returns the next action. */
   public Next callEnded(PartitionState partition, Call call, CallOutcome outcome) {
     evidence.callEnded(partition, call, outcome);
     if (isOutage(outcome)) {
@@ -114,7 +124,10 @@ public final class FailurePolicy {
     return count(partition, call, record, outcome.failure()) ? Next.KEEP_OUTCOME : Next.RETRY;
   }
 
-  /** A grown batch may only have been too large for a service, so a smaller one comes first. */
+  /**
+   * Whether a call failed because of an outage. A batch above the configured size may merely have
+   * been too large for the service, so it counts only if the processor is not ready either.
+   */
   public boolean isOutage(CallOutcome outcome) {
     return outcome.failure() != null
         && FailureCause.of(outcome.failure()) == FailureCause.OUTAGE
@@ -122,7 +135,10 @@ public final class FailurePolicy {
             || !outcome.processorReady());
   }
 
-  /** Delays the next call after one has met an outage. Returns whether that was a new attempt. */
+  /**
+   * Backs off after a call failed because of an outage. Returns whether the call counted as a new
+   * attempt.
+   */
   public boolean postpone(PartitionState partition, Call call, CallOutcome outcome) {
     if (!partition.waitForService(call, outcome.failedRecords())) {
       return false;
@@ -133,7 +149,8 @@ public final class FailurePolicy {
   }
 
   /**
-   * Gives up the only record of a call without another attempt if it is known to fail, and says so.
+   * Gives up the only record of a call without another attempt if it is already known to fail.
+   * Returns whether that was the case.
    */
   public boolean giveUpIfProven(PartitionState partition, Call call) {
     var failure = partition.withdrawIfHopeless(call);
@@ -145,8 +162,8 @@ public final class FailurePolicy {
   }
 
   /**
-   * Counts the failure of a single record. With parallel records it need not be the first of its
-   * partition: it then uses its attempts meanwhile, so that the delays of several do not add up.
+   * Counts the failure of a single record. With {@code parallelRecords}, a record is retried even
+   * before it is first in its partition, so that the retry delays of several records do not add up.
    *
    * @return whether further attempts cannot change what {@link #decide} will do
    */
@@ -169,7 +186,7 @@ public final class FailurePolicy {
         failing.failed(isProven, cause == FailureCause.TIMEOUT, onPoison.maxAttempts());
       }
     }
-    // The conflicts of a batch share their delays.
+    // Conflicting records in one batch share their retry delays, which are scheduled separately.
     if (cause != FailureCause.CONFLICT || partitions.settings.hasKeyLanes()) {
       failing.delayUntil(now + delayAfter(failing.failures()));
     }
@@ -185,8 +202,9 @@ public final class FailurePolicy {
   }
 
   /**
-   * Handles a failure of the first records of a partition. They stay in the queue, unless the only
-   * one is given up. The failure of a single record must have been {@link #callEnded counted}.
+   * Handles a failure of the first records of a partition. The records stay queued, unless the
+   * batch is a single record that is given up. The failure of a single record must have been {@link
+   * #callEnded counted}.
    *
    * @param nanos how long the call took
    */
@@ -206,7 +224,10 @@ public final class FailurePolicy {
     }
   }
 
-  /** The records that are queued now share the attempts, because they all wait meanwhile. */
+  /**
+   * Counts a conflict, and backs off if attempts remain. The records at the head of the queue share
+   * these attempts, because they all wait during the backoff.
+   */
   private boolean conflictHasAttemptsLeft(PartitionState partition, InFlightBatch batch) {
     if (partitions.settings.hasKeyLanes()) {
       return false;
@@ -232,7 +253,7 @@ public final class FailurePolicy {
     }
     partition.narrow(batch, 0, context.nanos());
     if (failing == null) {
-      // An outage has ended since the failure, so the record starts anew.
+      // An outage has ended since the failure, so the record's attempts were reset.
       return;
     }
     if (cause == FailureCause.UNDECIDED || cause == FailureCause.CRASH) {
@@ -256,11 +277,13 @@ public final class FailurePolicy {
   private boolean mustGiveUp(
       PartitionState partition, InFlightBatch batch, FailingRecord failing, FailureCause cause) {
     if (cause == FailureCause.CONFLICT && !partitions.settings.hasKeyLanes()) {
-      // The attempts of its batch may all have ended at an earlier record.
+      // An earlier record may have used up the batch's shared attempts, so this record gets its own
+      // retry.
       return failing.attempts() >= Math.min(2, onPoison.maxAttempts());
     }
     boolean isToleranceOver = failing.useTolerance(tolerance, context.nanos());
-    // Blocking a partition loses nothing, so only passing a record needs proof.
+    // Blocking a partition loses no data, so proof is required only to dead-letter or skip a
+    // record.
     boolean needsProof =
         poisonRecords.canGiveUp(partition, batch.firstRecord()) || batch.isReplay();
     return failing.attempts() >= onPoison.maxAttempts()
@@ -302,7 +325,10 @@ public final class FailurePolicy {
     successAtReport = evidence.latestSuccess();
   }
 
-  /** Forgets what is over. Returns what to report while records are tried beyond their attempts. */
+  /**
+   * Expires old evidence, and returns the problem to report while records are retried beyond their
+   * attempts.
+   */
   public Optional<WorkerProblem> problem() {
     long now = context.nanos();
     evidence.expire(now);

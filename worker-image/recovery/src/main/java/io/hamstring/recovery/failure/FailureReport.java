@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains why a record is tried beyond its attempts or blocks at the limit, and what a user can
- * do.
+ * Explains why a record is retried beyond its attempts or is blocked by {@code
+ * onPoison.maxConsecutive}, and what the user can do.
  */
 final class FailureReport {
 
   private FailureReport() {}
 
-  /** Why a record with a {@link FailureCause#TIMEOUT} is tried for the whole tolerance. */
+  /**
+   * Explains why a record with a {@link FailureCause#TIMEOUT} is retried for the whole outage
+   * tolerance.
+   */
   static String whyPatient(Throwable thrown) {
     return FailureCause.isLostOptimisticLock(thrown)
         ? ", because another transaction has changed its row"
@@ -34,7 +37,8 @@ final class FailureReport {
         FailureCause.tryLaterIn(thrown)
             .map(status -> "gets the status " + status + " from a service")
             .orElse(cause == FailureCause.TIMEOUT ? timeout : "fails while no other succeeds");
-    // Only the sidecar knows the base classes of its exception.
+    // Any exception from a sidecar's code may be a data error, because only the sidecar knows its
+    // base classes.
     boolean mayBeDataError =
         cause == FailureCause.RECORD
             || (thrown instanceof RemoteFailure remote && remote.remoteLocation().isPresent());
@@ -67,9 +71,7 @@ final class FailureReport {
             locationOf(failure.thrown()).map(line -> " at " + line).orElse(""));
   }
 
-  /**
-   * The file and line of the user's code, from the deepest cause that the stage's call has thrown.
-   */
+  /** The file and line in the user's code, taken from the deepest cause that has such a frame. */
   static Optional<String> locationOf(Throwable thrown) {
     if (thrown instanceof RemoteFailure remote) {
       return remote.remoteLocation();

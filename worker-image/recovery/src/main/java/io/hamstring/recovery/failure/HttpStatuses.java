@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads a service's status from the exception of an HTTP client, without depending on any. */
+/**
+ * Extracts the HTTP status from the exceptions of common HTTP clients, without depending on them.
+ */
 final class HttpStatuses {
 
   private static final Set<Integer> TRY_LATER = Set.of(429, 502, 503, 504);
 
-  /** By the class of an exception: the chain of methods that returns the status. */
+  /** For each exception class, the chain of getters that returns the status. */
   private static final Map<String, List<String>> GETTERS =
       Map.of(
           "feign.FeignException", List.of("status"),
@@ -53,7 +55,10 @@ final class HttpStatuses {
     return Optional.empty();
   }
 
-  /** Calls the methods of the declared types, because an implementation need not be public. */
+  /**
+   * Invokes the getters on their declared types, because the implementing classes may not be
+   * public.
+   */
   private static Optional<Integer> read(Throwable thrown, Class<?> known) {
     Object value = thrown;
     Class<?> type = known;

@@ -13,13 +13,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Tells a bad record from an outage by what the other records of the worker do. Used by the loop
- * thread only.
+ * Distinguishes a bad record from an outage, based on the results of the worker's other records.
+ * Used by the loop thread only.
  *
- * <p>It is proof that a record fails both before and after the success of another one. A failure of
- * the previous record with the same key and exception counts as its own, unless other records have
- * begun to fail since the last success. That success must be within the tolerance, or of a later
- * record. If a record succeeds after it has used its attempts, there was an outage.
+ * <p>A record is proven bad if it fails both before and after another record succeeds. The first
+ * failure can also be that of the previous record with the same key and exception, under two
+ * conditions: no other records have started failing since the last success, and that success is
+ * within the outage tolerance or belongs to a later record. If a record succeeds after exhausting
+ * its attempts, there was an outage.
  */
 final class OutageEvidence {
 
@@ -27,7 +28,7 @@ final class OutageEvidence {
   private final long toleranceNanos;
   private boolean stageHasOutputs;
 
-  /** The latest start of a call whose result has shown that there is no outage. */
+  /** The start time of the most recent call whose result proved that there is no outage. */
   private long latestSuccess;
 
   OutageEvidence(
@@ -47,13 +48,13 @@ final class OutageEvidence {
     call.successBefore = latestSuccess;
   }
 
-  /** Notes the results of a call. */
+  /** Updates the evidence with the results of a call. */
   void callEnded(PartitionState partition, Call call, CallOutcome outcome) {
     var history = partition.failures();
     int done = outcome.finishedRecords();
     for (int i = 0; i < done && !history.runs.isEmpty(); i++) {
       var record = call.records.get(i);
-      // The success of a repeated record does not end the failures of a later one.
+      // The success of a reprocessed record does not clear the failures of later records.
       history.runs.computeIfPresent(
           Lane.of(record),
           (lane, runs) -> {
@@ -73,8 +74,8 @@ final class OutageEvidence {
   }
 
   /**
-   * Records that the stage drops prove nothing, unless it never has outputs, because they may not
-   * have needed the service. Neither do tombstones.
+   * Whether a result proves that there is no outage. Tombstones prove nothing. Neither do records
+   * without output, which may not have used the service, unless the stage never has outputs.
    */
   private boolean disprovesOutage(CallOutcome.Part part) {
     var outputs = part.result().outputs();
@@ -88,9 +89,10 @@ final class OutageEvidence {
   }
 
   /**
-   * Notes the failure of a single record, and returns whether that is proven to be no outage.
+   * Records the failure of a single record, and returns whether the record is proven to be at
+   * fault.
    *
-   * @param exception equal for failures of the same kind
+   * @param exception a signature that is equal for failures of the same kind
    */
   boolean isAtFault(
       PartitionState partition, Call call, InputRecord record, String exception, long now) {
@@ -102,7 +104,7 @@ final class OutageEvidence {
     long runSince = continuesRun ? known.runSince() : since;
     boolean isProven = call.successBefore - since > 0;
     boolean followsFailure = since - runSince > 0 && latestSuccess - runSince > 0;
-    // The failure of a repeated record does not replace that of a later one.
+    // The failure of a reprocessed record does not replace the failure of a later record.
     runs.headMap(record.offset()).clear();
     runs.put(
         record.offset(),
@@ -112,7 +114,10 @@ final class OutageEvidence {
     return isProven || (followsFailure && isSuccessRecent && !haveOthersBegunToFail());
   }
 
-  /** The run of this record, or else of the previous one, or else of the next; null without any. */
+  /**
+   * The failure entry of this record, or else of the previous or the next failed record; null if
+   * there is none.
+   */
   private static Run nearest(NavigableMap<Long, Run> runs, long offset) {
     if (runs.isEmpty()) {
       return null;
@@ -127,7 +132,9 @@ final class OutageEvidence {
         .anyMatch(run -> !run.isExplained() && run.latestAt() - latestSuccess > 0);
   }
 
-  /** Forgets the lanes that have not failed within the tolerance, unless they are still tried. */
+  /**
+   * Forgets failures older than the outage tolerance, unless their record is still being retried.
+   */
   void expire(long now) {
     for (var partition : partitions.all()) {
       var history = partition.failures();

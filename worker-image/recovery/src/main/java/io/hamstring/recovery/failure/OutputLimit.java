@@ -14,12 +14,13 @@ public record OutputLimit(long maxRequestBytes) {
 
   private static final int DEFAULT_BYTES = 1 << 20;
 
-  /**
-   * The least that the producer adds to a record's size, for its own header and that of a batch.
-   */
+  /** The minimum bytes that the producer adds to a record, for the record and batch headers. */
   private static final int OVERHEAD = 85;
 
-  /** A value that is no number, such as a reference to a provider, is left to the producer. */
+  /**
+   * Reads the limit. A non-numeric value, such as a config provider reference, is enforced only by
+   * the producer.
+   */
   public static OutputLimit of(WorkerSettings.Kafka kafka) {
     var value = kafka.producerConfig().getOrDefault("max.request.size", "" + DEFAULT_BYTES).strip();
     return new OutputLimit(value.matches("\\d{1,18}") ? Long.parseLong(value) : Long.MAX_VALUE);
@@ -45,7 +46,8 @@ public record OutputLimit(long maxRequestBytes) {
         new RecordRejectedException(
             "output too large: a record for %s needs %d bytes, but the producer's max.request.size is %d; write less, or raise that and the topic's max.message.bytes"
                 .formatted(output.topic(), output.size() + OVERHEAD, maxRequestBytes));
-    // The user's code has returned, so the frames would say nothing.
+    // Omit the stack trace, because the user's code has already returned and would not appear in
+    // it.
     refusal.setStackTrace(new StackTraceElement[0]);
     return refusal;
   }

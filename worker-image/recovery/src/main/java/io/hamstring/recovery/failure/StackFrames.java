@@ -11,13 +11,13 @@ public final class StackFrames {
 
   private static final Pattern JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");
 
-  /** The packages that call the user's code, or that it calls. */
+  /** The Hamstring packages that call the user's code or are called by it. */
   private static final Pattern OURS =
       Pattern.compile("io\\.hamstring\\.(formats|jdbc|kafka|recovery|spring|stage)\\..*");
 
   private StackFrames() {}
 
-  /** The top frame, the first two outside the JDK, and the user's own, in one line. */
+  /** Formats the top frame, the first two non-JDK frames and the user's frame on one line. */
   public static String summary(List<StackTraceElement> stack) {
     var outsideJdk = stack.stream().filter(frame -> !isInJdk(frame)).limit(2);
     return Stream.of(stack.stream().limit(1), outsideJdk, usersFrame(stack).stream())
@@ -28,7 +28,8 @@ public final class StackFrames {
   }
 
   /**
-   * The class that we call is the user's. So are those of the same organization, unlike libraries.
+   * Finds the top frame in the user's code. The class that Hamstring calls belongs to the user, and
+   * so do other classes of the same organization, which excludes libraries.
    */
   static Optional<StackTraceElement> usersFrame(List<StackTraceElement> stack) {
     var frames =
@@ -58,7 +59,7 @@ public final class StackFrames {
     return OURS.matcher(frame.getClassName()).matches();
   }
 
-  /** The first two parts of its package. */
+  /** The first two segments of the frame's package name. */
   private static String organizationOf(StackTraceElement frame) {
     var parts = frame.getClassName().split("\\.");
     return Stream.of(parts).limit(Math.min(2, parts.length - 1)).collect(Collectors.joining("."));

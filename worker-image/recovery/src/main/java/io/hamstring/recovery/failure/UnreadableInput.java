@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 
 /**
  * Marks an exception as caused by a key or value that cannot be deserialized. It is added as a
- * suppressed exception, so that programs still catch the deserializer's own.
+ * suppressed exception, so that applications can still catch the deserializer's original exception.
  */
 public final class UnreadableInput extends Exception {
 

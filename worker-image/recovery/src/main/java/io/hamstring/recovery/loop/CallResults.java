@@ -72,8 +72,8 @@ final class CallResults implements OutcomeHandler {
   }
 
   /**
-   * Turns finished parallel records into batches, between transactions only. They finish one by
-   * one, and would otherwise keep each transaction open and make a batch each.
+   * Combines finished parallel records into batches, but only between transactions. These records
+   * finish one by one, so they would otherwise each form a batch and keep the transaction open.
    */
   void collect(long now) {
     if (!partitions.settings.hasKeyLanes() || transactions.hasOpenTransaction()) {

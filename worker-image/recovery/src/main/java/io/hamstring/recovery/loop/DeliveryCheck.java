@@ -24,15 +24,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Regularly asks a stage that stores its own offsets whether the other system has lost deliveries,
- * or is ahead of Kafka. Without it, neither would be noticed while no records arrive. Used by the
- * loop thread only.
+ * Periodically asks a stage that stores its own offsets whether its external system has lost
+ * delivered records or is ahead of Kafka. Without this check, neither would be noticed while no
+ * records arrive. Used by the loop thread only.
  */
 final class DeliveryCheck {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** Null for other stages. */
+  /** Null unless the stage stores its own offsets. */
   private final OffsetStoringProcessor processor;
 
   private final LoopContext context;
@@ -41,7 +41,10 @@ final class DeliveryCheck {
   /** The latest committed offsets that the check knows. */
   private final Map<PartitionState, Long> offsets = new HashMap<>();
 
-  /** These partitions are blocked, because the stage might skip their new records. */
+  /**
+   * The partitions with an unverified log end. They are blocked, because the stage might skip their
+   * new records.
+   */
   private final Map<PartitionState, LogEnd> unverified = new HashMap<>();
 
   private boolean isRunning;
@@ -75,14 +78,14 @@ final class DeliveryCheck {
       var logEnds =
           new LogEndLookup(consumer, partitions.partitions(), positions, earlierLogEnds());
       var at = context.now();
-      // Such a stage has no changelog, so the thread for restores is free.
+      // A stage that stores its own offsets has no changelog, so the restore thread is free.
       context.submitRestore(() -> check(positions, logEnds, at));
     }
   }
 
   /**
-   * Whether a partition is new, or its offset has gone back. The end of a truncated log must be
-   * seen before new records hide it.
+   * Updates the known offsets, and returns whether a partition is new or its offset has moved back.
+   * The check must then run immediately, before new records hide a log truncation.
    */
   private boolean followOffsets() {
     boolean isUrgent = false;
@@ -96,7 +99,10 @@ final class DeliveryCheck {
     return isUrgent;
   }
 
-  /** Runs on another thread. A failure keeps the last answer, and the next batch reports it. */
+  /**
+   * Runs the check on the restore thread. On failure, the previous result is kept, and the next
+   * batch reports the failure.
+   */
   private void check(List<InputPosition> positions, LogEndLookup logEnds, Instant at) {
     try {
       var ahead = processor.findTruncatedLogs(positions, logEnds);
@@ -110,7 +116,10 @@ final class DeliveryCheck {
     }
   }
 
-  /** An earlier log end proves nothing once the stage may have stored a later offset. */
+  /**
+   * The unverified log ends from the previous check. A log end is dropped once the stage may have
+   * stored a later offset, because it then proves nothing.
+   */
   private Map<Partition, LogEnd> earlierLogEnds() {
     var ends = new HashMap<Partition, LogEnd>();
     unverified.forEach(
@@ -175,7 +184,7 @@ final class DeliveryCheck {
     return partitions.all().isEmpty() ? Optional.empty() : Optional.ofNullable(problem);
   }
 
-  /** Null before the first answer. */
+  /** The latest result, or null before the first check completes. */
   DeliveryReport report() {
     return report;
   }

@@ -20,13 +20,13 @@ import io.hamstring.stage.Partition;
 import java.util.Optional;
 
 /**
- * Runs the stage's processor on the records of all partitions, with one call at a time in each
- * lane. A call keeps its lane and its thread until it returns, even if its records were taken back.
- * Used by the loop thread only.
+ * Runs the stage's processor on the records of all partitions, with one call at a time per lane. A
+ * lane is a partition, or a key with {@code parallelRecords}. A call occupies its lane and its
+ * thread until it returns, even if its result is no longer wanted. Used by the loop thread only.
  *
- * <p>A call is interrupted only when its time is over, because an interrupt closes channels that
- * the stage shares between partitions. A batch of slow records is asked to stop between two of
- * them, so that one slow partition does not keep the thread from the others.
+ * <p>A call is interrupted only at its deadline, because an interrupt closes channels that the
+ * stage shares between partitions. A batch of slow records is asked to stop between records, so
+ * that a slow partition does not starve the others.
  */
 final class LaneExecutor implements RunningBatches {
 
@@ -97,7 +97,7 @@ final class LaneExecutor implements RunningBatches {
     return running.nanosOverdue(now);
   }
 
-  /** Asks slow calls to stop, and interrupts those whose time is over. */
+  /** Asks slow calls to stop, and interrupts those that are past their deadline. */
   void enforceLimits(long now) {
     running.enforceLimits(now, policy::callCancelled);
     if (running.size() > 0) {
@@ -109,7 +109,7 @@ final class LaneExecutor implements RunningBatches {
     return Optional.ofNullable(running.oldest()).flatMap(longCalls::problem);
   }
 
-  /** Passes on results that have waited for earlier records. */
+  /** Collects the results of parallel records that were waiting for earlier records. */
   void collectResults(long now) {
     results.collect(now);
   }
@@ -126,7 +126,7 @@ final class LaneExecutor implements RunningBatches {
 
   /**
    * Starts calls while there are free threads and records that are ready. A non-blocking stage runs
-   * on this thread, until the time between two polls is over or an event arrives.
+   * on this thread, until the next poll is due or an event arrives.
    */
   void startCalls(long startedAt) {
     stoppedEarly = false;

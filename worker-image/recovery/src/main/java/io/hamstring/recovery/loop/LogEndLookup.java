@@ -63,7 +63,9 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
     return unverified;
   }
 
-  /** The log of a recreated topic says nothing about the offsets of the former one. */
+  /**
+   * Reads the log ends, omitting recreated topics, whose logs are unrelated to the stored offsets.
+   */
   private Map<Partition, LogEnd> read() {
     OffsetSnapshot snapshot;
     try {

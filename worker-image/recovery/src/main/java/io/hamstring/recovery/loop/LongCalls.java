@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reports where the oldest running call of the stage is, once it takes long. Used by the loop
+ * Reports the stack trace of the oldest running stage call once that call is slow. Used by the loop
  * thread only.
  */
 final class LongCalls {
 
-  /** A stage whose calls are all slow must not fill the log with stacks. */
+  /**
+   * The minimum time between stack traces, so that a stage whose calls are all slow does not flood
+   * the log.
+   */
   private static final Duration LOG_PERIOD = Duration.ofMinutes(1);
 
   private final LoopContext context;
@@ -29,7 +32,7 @@ final class LongCalls {
     this.loggedCallStartedAt = nextLogAt - 1;
   }
 
-  /** Has the stack of a long call logged once. */
+  /** Logs the stack trace of a slow call, once per call. */
   void logIfLong(Call call, long now) {
     if (call.startedAt() == loggedCallStartedAt || now - nextLogAt < 0) {
       return;

@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reports where the thread for the producer, for requests or for restores is, once a task takes
- * long. Their waits for brokers have limits, but a plug-in of a client or a name server has none.
+ * Reports the stack trace of a slow task on the producer, request or restore thread. Broker
+ * requests have timeouts, but client plug-ins and DNS lookups do not.
  */
 final class LongTasks {
 
-  /** In an outage, a task can meet several timeouts in a row, and its recovery names the cause. */
+  /**
+   * The reporting threshold. During an outage, a task can hit several timeouts in a row, and the
+   * resulting recovery already reports the cause.
+   */
   private static final Duration LONG = Duration.ofMinutes(1);
 
   private final LoopContext context;
@@ -25,7 +28,7 @@ final class LongTasks {
     this.events = events;
   }
 
-  /** Has the stack of a long task logged once. For the loop thread only. */
+  /** Logs the stack trace of a slow task, once per task. Call from the loop thread only. */
   void logIfLong(long now) {
     var task = context.oldestTask().orElse(null);
     if (task != null && !task.equals(logged)) {

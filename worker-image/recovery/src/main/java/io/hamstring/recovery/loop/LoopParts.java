@@ -63,7 +63,7 @@ final class LoopParts {
   private final Consumer<WorkerEvent> events;
 
   /**
-   * @param showsLife runs regularly while a rebalance keeps the loop from its next iteration
+   * @param showsLife called periodically to signal liveness while a rebalance blocks the loop
    */
   LoopParts(
       WorkerSettings settings,
@@ -233,7 +233,7 @@ final class LoopParts {
                     .toList());
   }
 
-  /** Passes an event on with a new report, because the next steps may take long. */
+  /** Publishes a fresh report before forwarding an event, because the next steps may take long. */
   void announce(WorkerEvent event) {
     report.publish();
     events.accept(event);

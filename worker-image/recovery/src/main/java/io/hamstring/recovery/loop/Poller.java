@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  * Polls the consumer, or waits for events while that is not needed or not possible. Used by the
  * loop thread only.
  *
- * <p>While a partition is paused, the loop waits on its own queue: with the protocol {@code
- * consumer}, a poll spins while it holds records of a paused partition.
+ * <p>While a partition is paused, the loop waits on its own event queue, because with the {@code
+ * consumer} group protocol, a poll spins while the consumer holds records of a paused partition.
  */
 final class Poller {
 
@@ -35,7 +35,10 @@ final class Poller {
    */
   private static final Duration MAX_SILENCE = Duration.ofSeconds(20);
 
-  /** After this time without a response, the report says so. It is longer than one heartbeat. */
+  /**
+   * After this time without a response, the worker reports a problem. It is longer than one
+   * heartbeat interval.
+   */
   private static final Duration REPORTED_SILENCE = Duration.ofSeconds(6);
 
   private final LoopContext context;
@@ -119,8 +122,9 @@ final class Poller {
   }
 
   /**
-   * Whether the next call should start before the poll, because its records are queued already.
-   * After a pause of the process, the poll comes first: it shows whether they are still ours.
+   * Whether the poll can wait until the next call has started, because that call's records are
+   * already queued. After a process pause, the poll comes first, to confirm that the partitions are
+   * still assigned.
    */
   boolean canFollowNextCall() {
     return partitions.settings.isBlocking()
@@ -128,7 +132,10 @@ final class Poller {
         && readAhead.pollIntervalNanos() > 0;
   }
 
-  /** The operator compares a silence with other workers, long before the own check has a result. */
+  /**
+   * Reports that no broker is responding, or else the consumer's own problem. Reporting early lets
+   * the operator compare workers long before this worker's connection check completes.
+   */
   Optional<WorkerProblem> problem() {
     return consumerHolder
         .consumer()
@@ -144,8 +151,9 @@ final class Poller {
   }
 
   /**
-   * Detects an outage while nothing is committed, because polling does not fail then. It asks the
-   * brokers on another thread; the consumer may only be waiting for a rebalance.
+   * Detects an outage while nothing is being committed, because polls do not fail during an outage.
+   * A silent consumer may just be waiting for a rebalance, so a separate request is sent from
+   * another thread.
    */
   private void checkConnectionIfSilent(ConsumerClient consumerClient) {
     if (consumerClient.timeSinceLastResponse().compareTo(MAX_SILENCE) > 0
@@ -166,8 +174,8 @@ final class Poller {
     }
   }
 
-  // An event ends the wait. Events that arrived before {@code onPost} was set are found by {@code
-  // hasEvents}.
+  // Polls until records arrive, the timeout expires or an event is posted. {@code hasEvents} covers
+  // events posted before {@code onPost} was set.
   private PollResult poll(ConsumerClient consumerClient, Duration timeout) {
     if (partitions.all().stream().anyMatch(partitionState -> partitionState.isPaused())) {
       return pollWithoutWaiting(consumerClient, timeout);

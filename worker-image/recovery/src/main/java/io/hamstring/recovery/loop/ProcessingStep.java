@@ -15,8 +15,8 @@ import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.state.StateManager;
 
 /**
- * What the worker does with its records between two polls: it restores state, starts calls and
- * commits their results. Used by the loop thread only.
+ * The work between two polls: restoring state, starting stage calls and committing their results.
+ * Used by the loop thread only.
  */
 record ProcessingStep(
     LoopContext context,

@@ -15,11 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports partitions that wait for something that the stage depends on. Used by the loop thread
- * only.
+ * Reports partitions that are blocked because a dependency of the stage is unavailable. Used by the
+ * loop thread only.
  *
- * <p>The worker leaves its group only if the stage's {@code prepare} fails too. Then another worker
- * may have what this one lacks; otherwise a rebalance would only disturb healthy partitions.
+ * <p>The worker leaves its group only if the stage's {@code prepare} fails too. In that case the
+ * dependency may be available to another worker; otherwise a rebalance would only disturb healthy
+ * partitions.
  */
 final class ProcessorOutage {
 
@@ -28,7 +29,7 @@ final class ProcessorOutage {
   private final RecoveryTracker recoveryTracker;
   private final Set<PartitionState> postponed = new HashSet<>();
 
-  /** Reported while partitions are postponed, in the form of a recovery without steps, or null. */
+  /** The outage, reported as a recovery without steps; null unless partitions are postponed. */
   private OngoingRecovery ongoing;
 
   ProcessorOutage(
@@ -49,18 +50,18 @@ final class ProcessorOutage {
       postponed.add(partitionState);
       report(reason);
     } else {
-      // Another worker may have what this one lacks, such as a working sidecar.
+      // Leave the group, because the dependency, such as a sidecar, may work for another worker.
       recoveryTracker.fail(FailureKind.PROCESSOR_UNAVAILABLE, reason);
     }
   }
 
-  /** The processor was available for this partition. */
+  /** Records that the processor is available again for this partition. */
   void resume(PartitionState partitionState) {
     postponed.remove(partitionState);
     endIfNothingWaits();
   }
 
-  /** Forgets partitions that were taken away. */
+  /** Forgets partitions that are no longer assigned. */
   void followAssignment() {
     postponed.removeIf(
         partition -> partitions.find(partition.partition, partition.epoch).isEmpty());

@@ -1,8 +1,8 @@
 package io.hamstring.recovery.loop;
 
 /**
- * Limits how many records start per second. It is a token bucket that holds one record and those of
- * 50 ms, so that a late iteration loses nothing. Used by the loop thread only.
+ * Limits how many records start per second. The token bucket holds one record plus 50 ms worth of
+ * records, so that a late loop iteration does not reduce the rate. Used by the loop thread only.
  */
 final class RateLimit {
 
@@ -39,7 +39,7 @@ final class RateLimit {
     tokens -= records;
   }
 
-  /** Takes back records that were counted, but not passed to the stage. */
+  /** Returns the tokens of records that were counted but not passed to the stage. */
   void notStarted(int records) {
     tokens = Math.min(capacity, tokens + records);
   }

@@ -6,26 +6,29 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import java.time.Duration;
 
 /**
- * Decides how long a busy worker can wait with its next poll. Queued records cost more garbage
+ * Decides how long a busy worker can delay its next poll. Queued records cause more garbage
  * collection than the client's unparsed responses. Used by the loop thread only.
  */
 final class ReadAhead {
 
   /**
-   * The client fetches again only when its last response has been polled. A quiet partition's
-   * record waits for that, so the polls of one response share this time.
+   * The total time for the polls that consume one fetch response. The client fetches again only
+   * after that, so a record in a quiet partition can wait this long.
    */
   static final Duration TIME_PER_RESPONSE = Duration.ofMillis(100);
 
-  /** About what one response has for a partition. */
+  /**
+   * Approximately one partition's share of a fetch response. With less queued, polls are not
+   * delayed.
+   */
   private static final long ENOUGH_BYTES = 256 << 10;
 
   private static final long PLENTY_BYTES_PER_THREAD = 512 << 10;
 
-  /** With fewer complete batches, a thread could become idle before the next poll. */
+  /** The queued batches per thread that keep every thread busy until the next poll. */
   private static final int PLENTY_BATCHES_PER_THREAD = 4;
 
-  /** This much is plenty even if the batches are large or still growing. */
+  /** The queued bytes per thread that suffice even if batches are large or still growing. */
   private static final long MAX_BYTES_PER_THREAD = 2 << 20;
 
   private final AssignedPartitions partitions;

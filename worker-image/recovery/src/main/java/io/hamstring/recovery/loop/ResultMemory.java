@@ -8,38 +8,40 @@ import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.PartitionState;
 
 /**
- * Limits the memory for the results of calls. Those of parallel records wait for earlier records,
- * so each running call reserves what recent results needed. Used by the loop thread only.
+ * Limits the memory used by call results. Results of parallel records are held until earlier
+ * records finish, so each running call reserves the size of recent results. Used by the loop thread
+ * only.
  */
 final class ResultMemory {
 
-  /** This part of the memory for records is for results that wait for earlier records. */
+  /** Results waiting for earlier records can use the record memory budget divided by this value. */
   private static final int WAITING_DIVISOR = 4;
 
-  /** About this many calls run until the first result shows how much memory one needs. */
+  /** The approximate number of concurrent calls allowed until the first result's size is known. */
   private static final int FIRST_CALLS = 32;
 
-  /** With each result, the size expected from an earlier, larger one falls by this part. */
+  /** With each result, the expected size decays by itself divided by this value. */
   private static final int DECAY_DIVISOR = 8;
 
   /** Approximate size of the objects that hold a result, besides its output records' content. */
   private static final int RESULT_OVERHEAD = 300;
 
-  /** The same for each output record. */
+  /** Approximate size of the objects that hold one output record, excluding its content. */
   private static final int OUTPUT_OVERHEAD = 100;
 
   /** Approximate size of an exception with its stack trace. */
   private static final int FAILURE_BYTES = 2 << 10;
 
   /**
-   * A call starts no further batch when its outputs have this size, or a part of a smaller limit.
+   * A call starts no further batch once its outputs reach this size. Small transaction or memory
+   * limits lower it.
    */
   private static final long MAX_CALL_BYTES = 1 << 20;
 
   private final AssignedPartitions partitions;
   private final long limit;
 
-  /** Zero before the first result. */
+  /** The expected size of a result; zero before the first result. */
   private long expectedBytes;
 
   ResultMemory(AssignedPartitions partitions, MemoryBudget budget) {
@@ -53,7 +55,7 @@ final class ResultMemory {
         Math.min(groupCommit.maxBytes() / 2, limit / partitions.settings.threads() / 16));
   }
 
-  /** How many calls from the front of a partition may start. The first always may. */
+  /** How many calls from the head of the partition's queue can start. The first call always can. */
   int reach(PartitionState partition) {
     long forWaiting = limit / WAITING_DIVISOR;
     long reserved =

@@ -10,13 +10,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
 /**
- * The calls that run on processing threads, and their time limits. A call is interrupted only when
- * its time is over, because an interrupt can close what the stage shares between partitions. Used
- * by the loop thread only.
+ * The calls that run on processing threads, and their time limits. A call is interrupted only at
+ * its deadline, because an interrupt can close channels that the stage shares between partitions.
+ * Used by the loop thread only.
  */
 final class RunningCalls {
 
-  /** How long the other partitions should wait for a batch of slow single records. */
+  /** How long a batch of slow records can occupy a thread before it yields to other partitions. */
   private static final Duration SLOW_BATCH = Duration.ofMillis(100);
 
   private final Duration deadline;
@@ -24,7 +24,10 @@ final class RunningCalls {
   /** After this time a call starts no further record. */
   private final long stopAfterNanos;
 
-  /** In the order of their start, with the action that interrupts each; null once that has run. */
+  /**
+   * The calls in start order, each with the action that interrupts it, or null once it was
+   * interrupted.
+   */
   private final Map<Call, Runnable> calls = new LinkedHashMap<>();
 
   RunningCalls(Duration deadline, PartitionSettings settings) {
@@ -75,7 +78,7 @@ final class RunningCalls {
     return calls.isEmpty() ? null : calls.keySet().iterator().next();
   }
 
-  /** How far the longest call is over the deadline; negative if none is. */
+  /** How far the oldest call is past its deadline; negative if no call is overdue. */
   long nanosOverdue(long now) {
     return calls.isEmpty() ? -1 : now - oldest().startedAt() - deadline.toNanos();
   }

@@ -11,16 +11,21 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where a thread is that has been in one call for long.
+ * The stack trace of a thread that has been in one call for a long time.
  *
- * @param call names the call in a sentence
+ * @param call a description of the call, used as the subject of a message
  */
 record StackSample(String call, Duration age, List<StackTraceElement> stack) {
 
-  /** Shorter than the time after which any condition reports missing commits by default. */
+  /**
+   * The threshold for a long call. By default, no status condition reports missing commits sooner.
+   */
   static final Duration LONG = Duration.ofSeconds(10);
 
-  /** Empty if the call is not long yet, or if the thread is null or has ended. */
+  /**
+   * Samples the stack. Empty if the call is below the threshold, or if the thread is null or has
+   * exited.
+   */
   static Optional<StackSample> ifLong(
       Supplier<List<StackTraceElement>> thread, long ageNanos, Supplier<String> call) {
     if (thread == null || ageNanos < LONG.toNanos()) {

@@ -41,13 +41,15 @@ record StageCaller(
   static final String STATE_IS_REFUSED =
       "parallelRecords cannot be used for a stage with state or a look-back, because its state changes in the order of a partition; remove it, and use more partitions and threads instead";
 
-  /** After this time no further batch starts, and the thread is offered to the other partitions. */
+  /**
+   * A call starts no further batch after this time, so that other partitions can use the thread.
+   */
   private static final long TURN_NANOS = 20_000_000;
 
-  /** A slower batch ends its call. */
+  /** A call continues with its next batch only if the previous batch took less than this. */
   private static final long QUICK_BATCH_NANOS = 5_000_000;
 
-  /** What the stage has made of one batch; {@code result} is null if no record has one. */
+  /** The outcome of processing one batch; {@code result} is null if no record has a result. */
   private record Attempt(
       int records, Result<?> result, Throwable failure, int failedRecords, long outputBytes) {
 
@@ -98,7 +100,10 @@ record StageCaller(
     }
   }
 
-  /** A look-back and a stage's own offsets must know each failed record by a batch of its own. */
+  /**
+   * Whether the failure rejects a single record within the running call. Stages with a look-back or
+   * their own offsets are excluded, because they require a separate batch for each failed record.
+   */
   private boolean isRejection(Attempt attempt) {
     return attempt.failedRecords() == 1
         && !settings.hasLookBack()
@@ -120,7 +125,10 @@ record StageCaller(
         attempt.outputBytes() + record.size() + ProcessedBatch.FAILURE_BYTES);
   }
 
-  /** A grown batch has all remaining records, as far as they stay within {@code maxBytes}. */
+  /**
+   * The size of the next batch. If batches can grow, it includes all remaining records that fit in
+   * {@code maxBytes}.
+   */
   int batchSize(List<? extends InputRecord> records, int from, long maxBytes) {
     int available = records.size() - from;
     if (available <= settings.batchSize() || !settings.growsBatches()) {
@@ -178,8 +186,9 @@ record StageCaller(
   }
 
   /**
-   * The whole batch fails, because its state has the changes of all records, and an output for
-   * fewer records may fit. The outputs of a look-back are never sent.
+   * Fails the attempt if an output record is too large. The whole batch fails, because its state
+   * includes the changes of all records, and an output for fewer records may fit. Look-back batches
+   * are exempt, because their outputs are never sent.
    */
   private Attempt withinOutputLimit(Batch batch, Attempt attempt) {
     if (!outputLimit.isExceededBy(attempt.outputBytes())
@@ -193,7 +202,10 @@ record StageCaller(
         .orElse(attempt);
   }
 
-  /** Refuses state, and frees the spare capacity of the lists, because the result may wait long. */
+  /**
+   * Rejects a result with state, and trims the lists, because the result may be held for a long
+   * time.
+   */
   private static Result<?> forKeyLanes(Result<?> result) throws ProcessorUnavailableException {
     if (result.state() != null) {
       throw new ProcessorUnavailableException(STATE_IS_REFUSED, null);
@@ -205,7 +217,10 @@ record StageCaller(
         null);
   }
 
-  /** How a call has ended whose earlier batches were quick and whose last one took that long. */
+  /**
+   * Builds the outcome of a call from its earlier, fast batches and its last batch, which took
+   * {@code lastNanos}.
+   */
   private CallOutcome outcome(
       JoinedResult earlier, int earlierRecords, Attempt last, boolean hasPassed, long lastNanos) {
     int records = earlierRecords + last.records();
@@ -220,7 +235,8 @@ record StageCaller(
       parts.add(new CallOutcome.Part(records, earlier.add(last.result()).build(), false));
     } else {
       if (earlier != null) {
-        // Reprocessing these records after an abort would also repeat the slow batch behind them.
+        // These records are not marked as quick, because reprocessing them after an abort would
+        // also repeat the slow batch that follows.
         parts.add(new CallOutcome.Part(earlierRecords, earlier.build(), false));
       }
       if (last.records() > 0) {

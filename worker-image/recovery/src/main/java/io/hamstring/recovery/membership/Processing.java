@@ -5,9 +5,9 @@ import io.hamstring.recovery.client.GroupMembership;
 /** The work of the loop between two polls, which a {@link Revocation} continues while it waits. */
 public interface Processing {
 
-  /** Starts calls in the partitions that do not drain, and commits results. */
+  /** Starts calls for the partitions that are not draining, and commits results. */
   void advance();
 
-  /** Commits results, and starts no call. */
+  /** Commits results without starting new calls. */
   void commitFinished(GroupMembership membership);
 }

@@ -6,15 +6,17 @@ import io.hamstring.recovery.context.LoopObserver.RebalanceReason;
 import java.time.Duration;
 
 /**
- * Lets the worker join its group again when that brings it free partitions sooner than its next
+ * Rejoins the group when that obtains released partitions sooner than waiting for the next
  * heartbeat. Used by the loop thread only.
  */
 public final class RejoinController {
 
-  /** How long running batches may take before the worker joins again to get more partitions. */
+  /** How long to wait for running batches before abandoning an early rejoin. */
   private static final Duration MAX_JOIN_AGAIN_DELAY = Duration.ofMillis(500);
 
-  /** Within this time, a heartbeat brings the partitions. */
+  /**
+   * The delay before the next rejoin attempt. A heartbeat triggers the rebalance within this time.
+   */
   private static final Duration HEARTBEAT_WAIT = Duration.ofSeconds(10);
 
   private final UncommittedWork work;
@@ -38,7 +40,10 @@ public final class RejoinController {
     joiningAgain = false;
   }
 
-  /** Joining again drops what is not committed, so the running batches are finished first. */
+  /**
+   * Rejoins the group if partitions were released. Rejoining discards uncommitted work, so the
+   * running batches are committed first.
+   */
   public void takeReleasedPartitions(ConsumerClient consumer, long now) {
     if (!joiningAgain && now - nextJoinAgainAt >= 0 && consumer.mustJoinAgain()) {
       joiningAgain = true;
@@ -49,7 +54,7 @@ public final class RejoinController {
       return;
     }
     if (joinAgainEpoch != work.partitions().latestEpoch()) {
-      // A heartbeat has brought partitions.
+      // A heartbeat has already triggered the rebalance.
       joiningAgain = false;
     } else if (work.hasCommittedEverything()) {
       joiningAgain = false;

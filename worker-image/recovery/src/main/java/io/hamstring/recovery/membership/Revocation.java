@@ -17,19 +17,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Hands partitions over in order, so that the next owner's calls come after this worker's. It waits
- * for their running calls, commits what has finished, and then their final offsets. It runs inside
- * the consumer's callback, because only there can they still be committed. Used by the loop thread
- * only.
+ * Hands revoked partitions over cleanly, so that the next owner's calls start after this worker's.
+ * It waits for the running calls, commits the finished results, and then commits the final offsets.
+ * It runs inside the consumer's rebalance callback, the last point at which those partitions can be
+ * committed. Used by the loop thread only.
  *
- * <p>Frequent keys catch up first. Lost partitions are never committed. With an eager assignor, all
- * partitions count as revoked.
+ * <p>With {@code parallelRecords}, hot keys that lag behind catch up first. Lost partitions are
+ * never committed. With an eager assignor, all partitions count as revoked.
  */
 public final class Revocation {
 
   private static final Duration MAX_CALL_WAIT = Duration.ofSeconds(10);
 
-  /** The group drops a member whose rebalance takes the whole poll interval. */
+  /**
+   * Limits each wait to a fraction of {@code max.poll.interval.ms}, because the group removes a
+   * member whose rebalance takes the whole interval.
+   */
   private static final int POLL_INTERVAL_DIVISOR = 4;
 
   private static final Duration STEP = Duration.ofMillis(10);
@@ -48,7 +51,7 @@ public final class Revocation {
   private final Runnable showsLife;
 
   /**
-   * @param showsLife runs regularly while it waits
+   * @param showsLife called periodically to signal liveness during a handover
    */
   public Revocation(
       Timeouts timeouts,
@@ -79,8 +82,8 @@ public final class Revocation {
   void handOver(Set<Partition> revoked) {
     var leaving =
         revoked.stream().flatMap(partition -> partitions.find(partition).stream()).toList();
-    // A worker that closes its consumer has waited before, or has failed and must not delay the
-    // others.
+    // A worker that is closing its consumer has either waited for its calls already, or has failed
+    // and must not delay the group.
     boolean isOrderly = !consumerHolder.isClosingConsumer();
     if (isOrderly) {
       fillGaps(leaving);
@@ -98,8 +101,8 @@ public final class Revocation {
   }
 
   /**
-   * With parallel records, other keys can be far ahead of a frequent one. Their results can only be
-   * committed once it has caught up, for which it has the same time as at a stop.
+   * Lets hot keys catch up, for at most the shutdown timeout. With parallel records, other keys can
+   * be far ahead, and their results cannot be committed until all earlier records have finished.
    */
   private void fillGaps(List<PartitionState> leaving) {
     long deadline = context.nanos() + leaveTimeout.toNanos();
@@ -126,7 +129,10 @@ public final class Revocation {
     }
   }
 
-  /** The partitions that stay continue meanwhile, as far as their records are fetched. */
+  /**
+   * Runs one processing step, so that the retained partitions keep processing their fetched
+   * records.
+   */
   private void advance() {
     recoveryRunner.runStepsInGroup();
     processing.advance();
@@ -174,7 +180,8 @@ public final class Revocation {
     }
   }
 
-  // The commit may still succeed. If it fails, it must be aborted before the next owner reads on.
+  // Waits for the open transaction, which may still commit. If it fails, it must be aborted before
+  // the next owner can resume.
   private void awaitTransaction(long deadline) {
     transactions.stopLingering();
     while (isWriting() && context.nanos() - deadline < 0) {

@@ -7,9 +7,9 @@ import io.hamstring.recovery.plan.RecoveryEvent;
 import java.time.Duration;
 
 /**
- * Stops the worker on request, or because a batch does not end. The worker leaves its group after
- * its batches are committed, or after a timeout. {@link #requestStop} is safe to call from any
- * thread, everything else is for the loop thread.
+ * Stops the worker on request, or because a batch hangs. The worker leaves its group after its
+ * batches are committed, or after a timeout. {@link #requestStop} is safe to call from any thread,
+ * everything else is for the loop thread.
  */
 public final class ShutdownController {
 
@@ -60,12 +60,12 @@ public final class ShutdownController {
     return stopping;
   }
 
-  /** Whether the worker stops because a batch did not end. */
+  /** Whether the worker is stopping because a batch hangs. */
   public boolean hasAbandonedBatch() {
     return batchAbandoned;
   }
 
-  /** Starts the plan for stopping when it is time. */
+  /** Advances the shutdown, and starts the stop plan once the worker can leave its group. */
   public void update(Moment moment) {
     long now = moment.nanos();
     if ((abandonRequested || work.batches().nanosOverdue(now) > leaveTimeout.toNanos())

@@ -13,12 +13,15 @@ public record UncommittedWork(
     return batches.isIdle() && transactions.isEmpty();
   }
 
-  /** Whether a worker that leaves has nothing more to do. */
+  /** Whether a leaving worker has no work left. */
   boolean isFinished(Intake intake, long now) {
     return isFinished() && !(intake == Intake.GAPS && partitions.scheduler.hasGaps(now));
   }
 
-  /** Also where new partitions start, because the next start could be a later one. */
+  /**
+   * Whether all batches are committed, and the start positions of new partitions too. An
+   * uncommitted start position could later resolve to a higher offset.
+   */
   boolean hasCommittedEverything() {
     return isFinished()
         && partitions.all().stream().noneMatch(state -> state.commits.awaitsOwnCommit());
