@@ -5,53 +5,57 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Consecutive records of one lane that the stage gets in one turn of a thread. They stay in their
- * queue until their outcome is accepted. Used by the loop thread, except for {@link #shouldStop},
- * {@link #isCancelled} and {@link #stack}.
+ * Consecutive records of one lane (a partition, or a key with {@code parallelRecords}) that one
+ * thread passes to the stage. The records stay queued until their outcome is accepted. Used by the
+ * loop thread, except for {@link #shouldStop}, {@link #isCancelled} and {@link #stack}.
  */
 public final class Call {
 
   enum Status {
-    /** It waits for a thread, or for an earlier call of its lane. */
+    /** Waiting for a thread, or for an earlier call in the same lane. */
     WAITING,
     RUNNING,
-    /** It has failed and waits for {@link Call#retryAt}. */
+    /** Failed, and waiting until {@link Call#retryAt}. */
     BACKING_OFF,
-    /** It has an outcome, and waits until the earlier records have theirs. */
+    /** Completed, and waiting for the earlier records to complete. */
     FINISHED
   }
 
   public final List<InputRecord> records;
 
-  /** Consecutive among the calls of a partition, unlike offsets. */
+  /**
+   * The call's sequence number within its partition. Unlike offsets, these numbers have no gaps.
+   */
   final long number;
 
-  /** A copy of the key that names its lane, or null if no other call can share the lane. */
+  /**
+   * A copy of the record key that identifies the lane, or null if no other call can share the lane.
+   */
   final String key;
 
   Status status = Status.WAITING;
   Call nextOfLane;
   CallOutcome outcome;
 
-  /** The memory of its outcome. */
+  /** The memory used by {@link #outcome}. */
   long outcomeBytes;
 
-  /** Whether its records were taken back, so that its outcome is of no use. */
+  /** Whether the call was dropped, for example after an abort, so that its outcome is discarded. */
   boolean isDropped;
 
-  /** Whether it finds out if a service is back. */
+  /** Whether the call tests if an unavailable service has recovered. */
   boolean isProbe;
 
   long startedAt;
   long retryAt;
 
-  /** The start of the latest successful call that was known when it started. */
+  /** The start time of the most recent successful call that was known when this call started. */
   public long successBefore;
 
-  /** The stack of the thread that runs it now, or null. That thread sets it. */
+  /** Supplies the stack trace of the thread running the call, or null. Set by that thread. */
   public volatile Supplier<List<StackTraceElement>> stack;
 
-  /** Whether it still runs although its time is over, so that its outcome will be a timeout. */
+  /** Whether the call is still running past its deadline, so that its outcome will be a timeout. */
   public volatile boolean isCancelled;
 
   private volatile boolean shouldStop;
@@ -67,7 +71,7 @@ public final class Call {
     return records.get(0);
   }
 
-  /** The monotonic time of its latest start. */
+  /** The monotonic time at which the latest attempt started. */
   public long startedAt() {
     return startedAt;
   }
@@ -76,7 +80,7 @@ public final class Call {
     return isProbe;
   }
 
-  /** Lets the call end after its current record or batch. */
+  /** Asks the call to return after its current record or batch. */
   public void askToStop() {
     shouldStop = true;
   }
@@ -90,7 +94,10 @@ public final class Call {
     return status == Status.FINISHED && outcome.failure() == null;
   }
 
-  /** A failed or rejected record keeps its lane busy, because it may be tried again. */
+  /**
+   * Whether the call blocks later calls in its lane. A failed or rejected record does, because it
+   * may be retried.
+   */
   boolean holdsLane() {
     return status != Status.FINISHED || !outcome.isClean();
   }

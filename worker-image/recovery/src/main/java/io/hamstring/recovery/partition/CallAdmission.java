@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 public final class CallAdmission {
 
-  /** The most records that a processing thread gets at once. */
+  /** The maximum number of records passed to a processing thread at once. */
   public static final int MAX_CALL_RECORDS = 2_000;
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
@@ -22,10 +22,13 @@ public final class CallAdmission {
   /** Records from this offset on may come from a recreated topic. */
   private long checkedEnd = Long.MAX_VALUE;
 
-  /** The record behind which the queue was cut for its memory, until it has left the queue. */
+  /**
+   * The record at the head of the queue when the queue was cut to free memory, until that record
+   * leaves the queue.
+   */
   private InputRecord cutBehind;
 
-  /** When it last got a thread, as a count of all starts. */
+  /** The scheduler's sequence number for the partition's most recent call. */
   long lastTurn;
 
   CallAdmission(
@@ -42,8 +45,8 @@ public final class CallAdmission {
   /**
    * The call that can start now, or null.
    *
-   * @param maxReach only this many calls from the front may start
-   * @param maxRecords the most records of a new call
+   * @param maxReach only this many calls from the head of the queue can start
+   * @param maxRecords the maximum number of records in a new call
    */
   Call next(int maxReach, int maxRecords, long now) {
     int reach = Math.min(maxReach, reach(now));
@@ -60,7 +63,7 @@ public final class CallAdmission {
     return partition.lanes.next(reach, callSize(maxRecords), Math.min(end, checkedEnd), now);
   }
 
-  /** How many calls from the front may start. */
+  /** How many calls from the head of the queue can start. */
   private int reach(long now) {
     var lanes = partition.lanes;
     boolean isRetry = lanes.isEmpty() || lifecycle.waitsFor(WaitSource.SERVICE);
@@ -80,7 +83,10 @@ public final class CallAdmission {
     return Math.min(limit, reachBeforeCrash());
   }
 
-  /** A record that was in a crash waits until it is the first, because only then it runs alone. */
+  /**
+   * How many calls precede the first record involved in a crash. That record waits until it is at
+   * the head of the queue, because only then does it run alone.
+   */
   private int reachBeforeCrash() {
     var crashed = partition.failures().firstCrashed();
     if (crashed.isEmpty()) {
@@ -95,7 +101,8 @@ public final class CallAdmission {
   }
 
   /**
-   * A processing thread gets several batches or a grown one, unless the partition has a problem.
+   * The number of records for the next call. A healthy partition can pass several batches, or one
+   * enlarged batch, to a processing thread.
    */
   private int callSize(int maxRecords) {
     if (settings.hasKeyLanes() || partition.failures().of(partition.queue().peek()).isPresent()) {
@@ -115,7 +122,7 @@ public final class CallAdmission {
         : size;
   }
 
-  /** Whether its first record was in a call during which the stage's process ended. */
+  /** Whether the first queued record was in a call during which the stage's process crashed. */
   boolean mustRunAlone() {
     var first = partition.failures().of(partition.queue().peek()).orElse(null);
     return first != null && first.crashes() > 0;
@@ -125,7 +132,7 @@ public final class CallAdmission {
     return partition.failures().nextAttemptAt(partition.queue().peek(), now) != now;
   }
 
-  /** Whether a call may start, as far as that is known without looking at the keys. */
+  /** Whether a call can start, without considering which keys are busy. */
   boolean isDue(int maxRecords, long now) {
     var queue = partition.queue();
     if (queue.isEmpty() || queue.peek().offset() >= checkedEnd || reach(now) == 0) {
@@ -134,7 +141,7 @@ public final class CallAdmission {
     if (settings.hasKeyLanes()) {
       return true;
     }
-    // A paused partition gets no more records, so its batch does not wait for them.
+    // A paused partition receives no more records, so its batch does not wait to fill up.
     return partition.lanes.isEmpty()
         && (settings.allowsPartialBatches()
             || partition.isPaused()
@@ -144,8 +151,8 @@ public final class CallAdmission {
   }
 
   /**
-   * How long until an incomplete batch has to start, or until a partition that cannot continue now
-   * has to be checked again; forever if there is nothing to process.
+   * The time until an incomplete batch must start or a blocked partition must be rechecked; {@code
+   * Long.MAX_VALUE} if the queue is empty.
    */
   long nanosUntilDue(long now) {
     if (partition.queue().isEmpty()) {
@@ -156,7 +163,7 @@ public final class CallAdmission {
         : CHECK_INTERVAL.toNanos();
   }
 
-  /** Whether its first record may have crashed a worker, and can be tried. */
+  /** Whether the first queued record is suspected of crashing a worker and can be attempted now. */
   boolean hasSuspect(long now) {
     noteNextRecord();
     return partition.crashTracker.isSuspect()
@@ -209,7 +216,10 @@ public final class CallAdmission {
     return partition.crashTracker.maxUncommittedRecords() - partition.load().processedRecords();
   }
 
-  /** The records behind the first were dropped. They would be dropped again after each call. */
+  /**
+   * Records that the end of the queue was dropped to free memory. Only the first record runs until
+   * it completes, because later records would be dropped again after each call.
+   */
   void queueCut() {
     cutBehind = partition.queue().peek();
   }
@@ -219,7 +229,7 @@ public final class CallAdmission {
     return cutBehind != null;
   }
 
-  /** Holds back the records from this offset on, until the topic's ID was compared. */
+  /** Holds back the records from this offset on until the topic ID has been verified. */
   void uncheckedFrom(long offset) {
     checkedEnd = Math.min(checkedEnd, offset);
   }

@@ -4,12 +4,12 @@ import io.hamstring.stage.Result;
 import java.util.List;
 
 /**
- * How a call has ended. Its first records have results, the next ones may have failed, and the rest
- * was not passed to the stage.
+ * The outcome of a call. The first records have results, the next ones may have failed, and the
+ * rest were not passed to the stage.
  *
  * @param parts the results in order; only the last one can have rejected records
  * @param failure null if nothing was thrown
- * @param failedRecords one of this many records after the parts has caused the failure
+ * @param failedRecords the number of records after the parts, one of which caused the failure
  * @param processorReady whether the stage's processor could process other batches
  * @param lastBatchNanos how long the stage took for the last batch
  */
@@ -23,7 +23,8 @@ public record CallOutcome(
   /**
    * The result of consecutive records.
    *
-   * @param isQuick whether several batches took so little time that they cannot have waited
+   * @param isQuick whether the records span several batches that were too fast to have blocked on
+   *     anything
    */
   public record Part(int records, Result<?> result, boolean isQuick) {}
 
@@ -46,7 +47,10 @@ public record CallOutcome(
     return failure == null && parts.get(parts.size() - 1).result().rejectedRecords().isEmpty();
   }
 
-  /** Replaces the failure. Without one, the last result is not trusted, and its records fail. */
+  /**
+   * Returns a copy with the failure replaced. If there was no failure, the last result is discarded
+   * and its records fail.
+   */
   public CallOutcome failedWith(Throwable thrown) {
     if (failure != null) {
       return new CallOutcome(parts, thrown, failedRecords, processorReady, lastBatchNanos);

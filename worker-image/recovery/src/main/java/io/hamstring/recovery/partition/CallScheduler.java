@@ -13,16 +13,19 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * Chooses the partition that gets the next free thread: the one with the fewest, and among those
- * the one whose last turn is longest ago, so that a long backlog delays no other. A stage can take
- * the oldest records first instead. Used by the loop thread only.
+ * Chooses the partition that gets the next free thread: the one with the fewest running calls, and
+ * among those the least recently scheduled, so that one backlog does not delay other partitions. A
+ * stage can process the oldest records first instead. Used by the loop thread only.
  *
- * <p>With parallel records, a few threads stay free for partitions without any, so that a slow
- * partition does not take them all.
+ * <p>With parallel records, a few threads are reserved for partitions without a running call, so
+ * that a slow partition cannot occupy all threads.
  */
 public final class CallScheduler {
 
-  /** At most this part of the threads is kept free for partitions that have none. */
+  /**
+   * The thread count divided by this value, but at least one thread, can be reserved for partitions
+   * without a running call.
+   */
   private static final int RESERVE_DIVISOR = 8;
 
   /** New partitions go first: their records have waited since the last owner stopped. */
@@ -34,12 +37,12 @@ public final class CallScheduler {
   private final Collection<PartitionState> partitions;
   private final PartitionSettings settings;
 
-  /** Null if the partitions take turns. */
+  /** Null if partitions are scheduled round-robin instead of oldest record first. */
   private final TimestampOrder timestampOrder;
 
   private final PriorityQueue<PartitionState> candidates = new PriorityQueue<>(NEXT_FIRST);
 
-  /** The partitions whose next call must not share a crash of the stage's process with others. */
+  /** The partitions whose next call must run alone, because it may crash the stage's process. */
   private final List<PartitionState> alone = new ArrayList<>();
 
   private PartitionState lastChosen;
@@ -47,14 +50,17 @@ public final class CallScheduler {
   private long turns;
   private Intake intake = Intake.ALL;
 
-  /** The partition whose next record is tried while no other batch runs, or null. */
+  /**
+   * The partition whose next record is suspected of crashing a worker and is attempted alone, or
+   * null.
+   */
   private PartitionState suspect;
 
   /** A call that can start, and its partition. */
   public record Turn(PartitionState partition, Call call) {}
 
   /**
-   * @param partitions a view that follows the assignment
+   * @param partitions a live view of the assigned partitions
    */
   CallScheduler(Collection<PartitionState> partitions, PartitionSettings settings) {
     this.partitions = partitions;
@@ -83,7 +89,7 @@ public final class CallScheduler {
     }
   }
 
-  /** Notes after a poll which partitions have more records to fetch, if the order needs that. */
+  /** Records after a poll which partitions have more to fetch, if scheduling is by timestamp. */
   public void noteLag(PollResult pollResult, Function<Partition, OptionalLong> lag) {
     if (timestampOrder != null) {
       int records = pollResult.records().values().stream().mapToInt(List::size).sum();
@@ -116,7 +122,7 @@ public final class CallScheduler {
     }
   }
 
-  /** Whether the end of an attempt has to be committed before anything else. */
+  /** Whether the end of a crash suspect's attempt must be committed before anything else. */
   public boolean mustWithdrawAttempt() {
     return suspect != null && suspect.crashTracker.mustWithdrawAttempt();
   }
@@ -125,7 +131,7 @@ public final class CallScheduler {
     return suspect == null || suspect == state;
   }
 
-  /** Must be called before a series of calls of {@link #next}. */
+  /** Resets the candidates. Must be called before each series of {@link #next} calls. */
   public void beginRound() {
     candidates.clear();
     lastChosen = null;
@@ -140,11 +146,11 @@ public final class CallScheduler {
   }
 
   /**
-   * The next call, or null. The last threads stay free for partitions that have none, so that their
-   * next record does not wait for a slow call.
+   * The next call, or null. The last free threads are reserved for partitions without a running
+   * call, so that their next record does not wait for a slow call.
    *
-   * @param maxRecords the most records of a call
-   * @param maxReach how many calls from the front of a partition may start
+   * @param maxRecords the maximum number of records in a call
+   * @param maxReach how many calls from the head of a partition's queue can start
    */
   public Turn next(
       int freeThreads, int maxRecords, ToIntFunction<PartitionState> maxReach, long now) {
@@ -204,7 +210,7 @@ public final class CallScheduler {
     return call == null ? null : new Turn(turn.partition(), call);
   }
 
-  /** Whether a call can start in front of records that have started before. */
+  /** Whether a call can start for a record that precedes records that have already started. */
   public boolean hasGaps(long now) {
     return partitions.stream()
         .anyMatch(

@@ -3,26 +3,32 @@ package io.hamstring.recovery.partition;
 import java.time.Duration;
 
 /**
- * Chooses how many records of a partition the stage gets at once. After an assignment it starts
- * small, so that the first output comes early. It doubles with each success up to the batch size,
- * and beyond that while the stage stays below its target time. A failure halves it, and it does not
- * grow until the failing record is found or all records of the failed call have passed. Used by the
- * loop thread only.
+ * Chooses how many records of a partition are passed to the stage at once. The size starts small
+ * after an assignment, so that the first output is written early. It doubles with each success up
+ * to the configured batch size, and grows further while the stage stays below its target time. A
+ * failure halves the size, which then does not grow until the failing record is isolated or all
+ * records of the failed call have succeeded. Used by the loop thread only.
  *
- * <p>Each partition has its own size, because another one may have slow records. A grown batch that
- * fails, even as unavailable, is repeated at the default size, because a sidecar's HTTP server may
- * limit requests. A size that has timed out is not tried again for twenty times that duration,
- * unless calls become quick.
+ * <p>Each partition has its own size, because only some partitions may have slow records. An
+ * enlarged batch that fails, even as unavailable, is retried at the default size, because a
+ * sidecar's HTTP server may limit the request size. A size that timed out is avoided for twenty
+ * times the call's duration, unless calls become fast.
  */
 public final class CallSize {
 
-  /** After a grown batch has failed, batches stay below its size for at least this time. */
+  /**
+   * After a batch above the configured size fails, batches stay below its size for at least this
+   * time.
+   */
   private static final long GROWN_CEILING_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** The size of a call that was too slow is tried again after this many times its duration. */
   private static final int SLOW_CEILING_FACTOR = 20;
 
-  /** A call is quick if this many of its kind would still be faster than the one that failed. */
+  /**
+   * The ceiling is lifted early if a call at the ceiling is this many times faster than the call
+   * that failed.
+   */
   private static final int QUICK_FACTOR = 4;
 
   private static final long NO_SEARCH = -1;
@@ -35,10 +41,13 @@ public final class CallSize {
   private int ceiling;
   private long ceilingEndsAt;
 
-  /** The duration of the call that has set the ceiling, if it may have been too slow. */
+  /**
+   * The duration of the failed call that set the ceiling, or 0 if slowness was not a possible
+   * cause.
+   */
   private long slowNanos;
 
-  /** The last offset of the failed call whose records are being passed again. */
+  /** The last offset of the failed call whose records are being retried in smaller calls. */
   private long searchEnd = NO_SEARCH;
 
   public CallSize(PartitionSettings settings, int firstSize) {
@@ -54,22 +63,25 @@ public final class CallSize {
     return size;
   }
 
-  /** Starts from the beginning, with nothing known about the records. */
+  /** Resets the size, the ceiling and the search for a failing record. */
   void reset() {
     size = firstSize;
     ceiling = maxSize;
     searchEnd = NO_SEARCH;
   }
 
-  /** The partition is taken away. A search goes on if it returns, as after a sidecar's crash. */
+  /**
+   * Handles the loss of the partition. A search for a failing record continues if the partition is
+   * reassigned to this worker, for example after a sidecar crash.
+   */
   void suspend() {
     size = searchEnd == NO_SEARCH ? Math.min(size, firstSize) : size;
   }
 
   /**
-   * Notes that records up to {@code lastOffset} have passed.
+   * Records that the records up to {@code lastOffset} succeeded.
    *
-   * @param memoryShare the part of their memory that the outputs have used
+   * @param memoryShare the fraction of the call's output memory limit that was used
    */
   void succeeded(int records, long lastOffset, long nanos, double memoryShare, long now) {
     if (lastOffset < searchEnd) {
@@ -90,18 +102,19 @@ public final class CallSize {
 
   /**
    * The size at which a batch like this one would reach the target time or the memory for its
-   * outputs. It at most doubles, so that a stage is never far beyond what it has shown.
+   * outputs. The size at most doubles, so that it never far exceeds what the stage has already
+   * handled.
    */
   private int sizeAtTarget(int records, long nanos, double memoryShare) {
     double load = Math.max((double) nanos / targetNanos, memoryShare);
     int fitting = (int) (records / Math.max(0.5, load));
-    // A short batch does not show that a full one would be too much.
+    // A small, fast batch is no reason to reduce the size.
     return load > 0.5 ? fitting : Math.max(size, fitting);
   }
 
   /**
-   * One of these records has failed. If all of them then pass in smaller calls, the size may have
-   * been the cause, so it is not reached again for a while.
+   * Halves the size after a call failed. If all its records then succeed in smaller calls, the size
+   * may have been the cause, so a temporary ceiling applies.
    *
    * @param slowNanos how long the call took if it may have been too slow, otherwise 0
    */
@@ -122,20 +135,23 @@ public final class CallSize {
   }
 
   /**
-   * A call with this many records has met an outage. No record is searched, but a service with a
-   * quota may never take them all at once.
+   * Halves the size after a call failed because of an outage. No record is suspected, but a
+   * rate-limited service may never accept that many records at once.
    */
   void refused(int records) {
     size = records > 1 ? Math.min(size, records / 2) : size;
   }
 
-  /** A single record is the cause, and not the size. */
+  /**
+   * Ends the search and lifts the ceiling, because a single record caused the failure, not the
+   * size.
+   */
   void endSearch() {
     ceiling = maxSize;
     searchEnd = NO_SEARCH;
   }
 
-  /** Passes single records, at least up to this offset or one that fails. */
+  /** Passes records one at a time, at least until this offset is reached or a record fails. */
   void singleRecordsUpTo(long lastOffset) {
     size = 1;
     searchEnd = lastOffset;

@@ -6,10 +6,10 @@ import io.hamstring.stage.StateSnapshot;
 import java.util.Optional;
 
 /**
- * The part of a changelog that a restore has to read. Compaction keeps the markers of transactions
- * for a day, so the owner shortens this part by writing all entries again.
+ * The part of a changelog that a restore has to read. Compaction retains transaction markers for a
+ * day, so the owner shortens this part by writing a full copy of the store, in parts called slices.
  *
- * @param topicId empty if it is unknown; no copy is made then
+ * @param topicId the changelog's topic ID, or empty if unknown, in which case no copy is made
  * @param start where the last complete copy begins, or 0
  * @param end an offset that the changelog is known to have reached
  * @param bytes the estimated size from {@code start} on, without compaction
@@ -17,27 +17,28 @@ import java.util.Optional;
  */
 public record ChangelogTail(String topicId, long start, long end, long bytes, Copy copy) {
 
-  /** The marker of a transaction, and the header of its record batch. */
+  /** The size of a transaction marker plus the header of the transaction's record batch. */
   public static final int TRANSACTION_BYTES = 78 + 61;
 
-  /** What a record with both headers needs besides its key and value. */
+  /** The size of a changelog record with both headers, excluding its key and value. */
   private static final int RECORD_BYTES = 32;
 
   private static final byte[] LOWEST_KEY = {};
 
   /**
-   * No key below {@code nextKey} has its last record before {@code start}.
+   * A copy in progress. Every key below {@code nextKey} has its latest record at or after {@code
+   * start}.
    *
    * @param bytesBefore the part of the tail's size that lies before {@code start}
    */
   record Copy(long start, long bytesBefore, byte[] nextKey) {}
 
-  /** What a restore has read. */
+  /** Creates the tail that a restore has read, with no copy in progress. */
   public ChangelogTail(String topicId, long start, long end, long bytes) {
     this(topicId, start, end, bytes, null);
   }
 
-  /** About the size of this record in the changelog. */
+  /** The approximate size of this change in the changelog. */
   public static long bytesOf(StateSnapshot.Change change) {
     return RECORD_BYTES
         + change.key().length
@@ -57,12 +58,15 @@ public record ChangelogTail(String topicId, long start, long end, long bytes, Co
     return isDue && !topicId.isEmpty() ? Optional.of(LOWEST_KEY) : Optional.empty();
   }
 
-  /** Whether Kafka has used an offset again, because the changelog has lost its last records. */
+  /** Whether the write reused an offset, which shows that the changelog was truncated. */
   boolean isOverwrittenBy(ChangelogWrite write) {
     return write.firstOffset().orElse(end) < end;
   }
 
-  /** A restore also has to pass the records of an aborted transaction. */
+  /**
+   * The tail after a write. Aborted writes add to the size too, because a restore must read past
+   * them.
+   */
   ChangelogTail after(ChangelogWrite write, boolean isCommitted) {
     long grown = bytes + write.bytes();
     if (!isCommitted) {

@@ -22,14 +22,15 @@ public record ChangelogUpdate(
     Partition input, byte[] inputTag, String topic, StateSnapshot from, StateSnapshot to) {
 
   /**
-   * The header with {@link StateSnapshot.Change#writtenAt}, in eight bytes. Earlier releases ignore
-   * it, and it is no part of the checksum.
+   * The header that contains {@link StateSnapshot.Change#writtenAt} in eight bytes. Earlier
+   * releases ignore it, and the checksum does not cover it.
    */
   public static final String WRITTEN_AT = "at";
 
   /**
-   * The header with a hash of the input topic's ID, in four bytes. Brokers delete the offsets with
-   * a topic, so only this tells a recreated input from a deleted group. Earlier releases ignore it.
+   * The header with a hash of the input topic's ID, in four bytes. Brokers delete a topic's
+   * committed offsets with the topic, so only this header distinguishes a recreated input topic
+   * from a deleted group. Earlier releases ignore the header.
    */
   public static final String INPUT_TAG = "in";
 
@@ -72,7 +73,7 @@ public record ChangelogUpdate(
                 .withPartition(input.number()));
   }
 
-  /** Stands for the source of a changelog record, which is no single input record. */
+  /** A placeholder for the source of a changelog record, which has no single input record. */
   public record WholePartition(Partition partition) implements InputRecord {
 
     @Override

@@ -9,12 +9,16 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Sends the records of one transaction to one changelog partition, and notes what it has sent. Used
- * by the producer thread, and by the loop thread after the transaction has ended.
+ * Sends the records of one transaction to one changelog partition, and tracks what was sent. The
+ * records are the state changes, optionally followed by a slice: one part of a full copy of the
+ * store. Used by the producer thread, and by the loop thread after the transaction has ended.
  */
 public final class ChangelogWrite {
 
-  /** A copy must be faster than the stage, which may add keys in front of it all the time. */
+  /**
+   * The bytes copied per changed byte. A copy must outpace the stage, which can keep adding keys
+   * that remain to be copied.
+   */
   private static final int SLICE_PER_CHANGE = 2;
 
   private final ChangelogUpdate update;
@@ -41,11 +45,11 @@ public final class ChangelogWrite {
   }
 
   /**
-   * Sends further entries after the changes. They come from the same snapshot, so a slice never
-   * changes the content of the changelog, and holds no memory.
+   * Sends a slice of unchanged entries after the changes. They come from the same snapshot, so a
+   * slice never alters the changelog's content and holds no extra memory.
    *
-   * @param extraBytes how much it may send beyond its share for the changes
-   * @return how much of that is left
+   * @param extraBytes the bytes that can be sent in addition to the allowance for the changes
+   * @return the unused part of {@code extraBytes}
    */
   public long sendSlice(byte[] fromKey, long extraBytes) {
     long limit = SLICE_PER_CHANGE * bytes + extraBytes;
@@ -70,18 +74,21 @@ public final class ChangelogWrite {
     sender.accept(change);
   }
 
-  /** Takes the offsets of {@link TransactionAdmin#written}. */
+  /** Records this write's first offset from the result of {@link TransactionAdmin#written}. */
   public void acknowledged(Map<Partition, Long> firstOffsets) {
     firstOffset =
         firstOffsets.getOrDefault(new Partition(update.topic(), input().number()), firstOffset);
   }
 
-  /** Whether it has sent a record only for a copy, or has tried to. */
+  /** Whether any record of a slice was sent or attempted. */
   public boolean hasSlice() {
     return sliceBytes > 0;
   }
 
-  /** This needs no record if the remaining entries have all changed, or the store is empty. */
+  /**
+   * Whether the copy made progress. That requires no slice record if the store is empty or all
+   * remaining entries have changed.
+   */
   boolean advancesCopy() {
     return advancesCopy;
   }
@@ -95,7 +102,7 @@ public final class ChangelogWrite {
     return records;
   }
 
-  /** By how much the changelog has grown. */
+  /** The estimated growth of the changelog, in bytes. */
   long bytes() {
     return records == 0 ? 0 : bytes + ChangelogTail.TRANSACTION_BYTES;
   }

@@ -2,7 +2,7 @@ package io.hamstring.recovery.partition;
 
 import java.time.Duration;
 
-/** What is known about a record that has failed on its own. Times are monotonic. */
+/** The failure history of a record that failed in a call of its own. Times are monotonic. */
 public final class FailingRecord {
 
   private final long firstStartedAt;
@@ -30,7 +30,8 @@ public final class FailingRecord {
 
   /** Counts a failure that can lead to giving the record up. */
   public void failed(boolean isProven, boolean isTimeout, int maxAttempts) {
-    // Attempts without any success around them may all have been those of an outage.
+    // Restart the count at the first proof, because an outage may have caused all earlier attempts
+    // to fail.
     attempts = isProven && isBeyondAttempts && !hasBeenAtFault ? 1 : attempts + 1;
     failures++;
     crashes = 0;
@@ -41,7 +42,7 @@ public final class FailingRecord {
     isBeyondAttempts = !isProven && attempts >= maxAttempts;
   }
 
-  /** Counts a failure that says nothing against the record. */
+  /** Counts a failure that cannot be attributed to the record. */
   public void failedUndecided(boolean isCrash) {
     failures++;
     crashes = isCrash ? crashes + 1 : 0;
@@ -53,22 +54,22 @@ public final class FailingRecord {
     hasTolerance = false;
   }
 
-  /** How often it has failed, for whatever reason. */
+  /** The number of failures, for any reason. */
   public int failures() {
     return failures;
   }
 
-  /** How many of its failures count against it. */
+  /** The number of failures that count against the record. */
   public int attempts() {
     return attempts;
   }
 
-  /** How many of its latest calls in a row have ended the stage's process. */
+  /** The number of consecutive recent calls during which the stage's process crashed. */
   public int crashes() {
     return crashes;
   }
 
-  /** Whether its latest failure is proven to be no outage. */
+  /** Whether the latest failure is proven not to be caused by an outage. */
   public boolean isAtFault() {
     return isAtFault;
   }
@@ -77,7 +78,10 @@ public final class FailingRecord {
     return timesOut;
   }
 
-  /** Whether it has used its attempts, and is still tried because there may be an outage. */
+  /**
+   * Whether the record has exhausted its attempts, but is still retried because there may be an
+   * outage.
+   */
   public boolean isBeyondAttempts() {
     return isBeyondAttempts;
   }
@@ -91,8 +95,9 @@ public final class FailingRecord {
   }
 
   /**
-   * Starts its tolerance unless that runs, and returns whether a call that began after its end has
-   * failed. Only the first record of a partition is asked, so that a long outage costs few.
+   * Starts the outage tolerance period if necessary, and returns whether a call that began after
+   * that period has failed. Only a partition's first record is checked, so that few records are
+   * given up in a long outage.
    */
   public boolean useTolerance(Duration tolerance, long now) {
     toleratedSince = hasTolerance ? toleratedSince : now;
@@ -108,7 +113,7 @@ public final class FailingRecord {
     retryAt = now;
   }
 
-  /** It is not tried again before this time. */
+  /** Delays the next attempt until at least {@code time}. */
   public void delayUntil(long time) {
     retryAt = time - retryAt > 0 ? time : retryAt;
   }

@@ -12,13 +12,13 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * All that a worker remembers about the failed calls of one partition, and when the next one may
- * start. It decides nothing. What it knows about undecided records outlasts outages and the next
- * assignment to this worker, because finding them is costly. Used by the loop thread only.
+ * The failed calls of one partition, and the time at which the next call can start. This class only
+ * stores facts, and makes no decisions. Used by the loop thread only.
  *
- * <p>A worker leaves its group while its sidecar restarts, so undecided records are kept for the
- * next assignment. A record that was in a sidecar's crash is tried while no other call runs,
- * because all running calls fail with it.
+ * <p>Undecided records, whose failures cannot be attributed to either the record or a service, are
+ * costly to isolate. They are therefore remembered across outages and until the partition's next
+ * assignment to this worker, which leaves its group while its sidecar restarts. A record involved
+ * in a sidecar crash is retried while no other call runs, because a crash fails all running calls.
  */
 public final class FailureHistory {
 
@@ -27,7 +27,10 @@ public final class FailureHistory {
 
   private static final Duration MAX_BLOCKED_DELAY = Duration.ofSeconds(30);
 
-  /** The same if each attempt ends a container. The kubelet forgets a crash after ten minutes. */
+  /**
+   * The retry delays if each attempt crashes a container. The kubelet resets its restart backoff
+   * after ten minutes.
+   */
   private static final Duration FIRST_CRASH_DELAY = Duration.ofMinutes(1);
 
   private static final Duration MAX_CRASH_DELAY = Duration.ofMinutes(10);
@@ -35,12 +38,12 @@ public final class FailureHistory {
   private static final long NONE = -1;
 
   /**
-   * The latest failure of each lane by its offset, also if its record was given up. A lane has
-   * several only while earlier records are repeated.
+   * The latest failure in each lane, by offset, even if the record was given up. A lane has several
+   * entries only while earlier records are being reprocessed.
    */
   public final Map<Lane, NavigableMap<Long, Run>> runs = new HashMap<>();
 
-  /** By offset. */
+  /** The failing records by offset. */
   private final TreeMap<Long, FailingRecord> records = new TreeMap<>();
 
   private boolean isRetrying;
@@ -54,20 +57,24 @@ public final class FailureHistory {
 
   private int conflicts;
 
-  /** The record whose output or dead letter Kafka has refused, or null. */
+  /** The record whose output or dead letter Kafka rejected, or null. */
   private RecordFailure refused;
 
   private boolean awaitsEachCommit;
 
-  /** The end of its records in the latest refused transaction with dead letters. */
+  /**
+   * The offset after this partition's records in the latest rejected transaction with dead letters.
+   */
   private long refusedEnd = NONE;
 
-  /** While the partition is not assigned: its committed offset, and the wait to report again. */
+  /**
+   * The committed offset and the wait to report again, kept while the partition is not assigned.
+   */
   private long suspendedAt = NONE;
 
   private PartitionWait suspendedWait;
 
-  /** A key, or the offset of a record without one. */
+  /** Identifies a sequence of related records: the record key, or the offset if the key is null. */
   public record Lane(ByteBuffer key, long offset) {
 
     public static Lane of(InputRecord record) {
@@ -77,11 +84,11 @@ public final class FailureHistory {
   }
 
   /**
-   * The latest record of a lane whose records fail. Times are monotonic.
+   * The latest failure in a run of consecutive failures in one lane. Times are monotonic.
    *
-   * @param runSince since when the lane's records have failed with this exception
-   * @param isExplained whether a success has come between this failure and an earlier one of the
-   *     run
+   * @param runSince when the lane's records started failing with this exception
+   * @param isExplained whether another record succeeded between this failure and an earlier one in
+   *     the run
    */
   public record Run(
       long offset,
@@ -96,9 +103,12 @@ public final class FailureHistory {
     return (long) Math.min(first.toNanos() * Math.pow(2, failures - 1), max.toNanos());
   }
 
-  // Records
+  // Failing records
 
-  /** The entry of a record whose call, begun at {@code startedAt}, has failed. */
+  /**
+   * Records the failure of a call that started at {@code startedAt}, and returns the record's
+   * entry.
+   */
   public FailingRecord failed(InputRecord record, long startedAt) {
     isRetrying = true;
     var failing = records.computeIfAbsent(record.offset(), offset -> new FailingRecord(startedAt));
@@ -106,7 +116,10 @@ public final class FailureHistory {
     return failing;
   }
 
-  /** Empty if the record is null, has not failed, or an outage has ended since. */
+  /**
+   * The record's entry. Empty if the record is null or has not failed, or if an outage has ended
+   * since.
+   */
   public Optional<FailingRecord> of(InputRecord record) {
     return record == null || records.isEmpty()
         ? Optional.empty()
@@ -117,7 +130,10 @@ public final class FailureHistory {
     return records.containsKey(offset);
   }
 
-  /** The offset of the next failing record behind this one, so that it gets a call of its own. */
+  /**
+   * The offset of the next failing record after this one. A call ends there, so that the failing
+   * record is retried alone.
+   */
   long nextFailingAfter(InputRecord record) {
     var next = records.isEmpty() ? null : records.higherKey(record.offset());
     return next == null ? Long.MAX_VALUE : next;
@@ -133,7 +149,9 @@ public final class FailureHistory {
             .findFirst();
   }
 
-  /** Forgets records that have a result. Returns whether one of them was beyond its attempts. */
+  /**
+   * Forgets records that succeeded. Returns whether one of them had already exhausted its attempts.
+   */
   public boolean succeeded(long firstOffset, long lastOffset) {
     if (records.isEmpty()) {
       return false;
@@ -144,7 +162,10 @@ public final class FailureHistory {
     return wasTolerated;
   }
 
-  /** The records up to this offset have left the queue, with a result or given up. */
+  /**
+   * Forgets the records up to this offset, which have left the queue with a result or were given
+   * up.
+   */
   void passed(long lastOffset) {
     isRetrying = false;
     isPaused = false;
@@ -155,9 +176,9 @@ public final class FailureHistory {
   }
 
   /**
-   * Counts a conflict of the records from {@code offset} on, and returns how many they have had.
+   * Counts a conflict of the records from {@code offset} on, and returns their conflict count.
    *
-   * @param lastOffset the last record that shares the attempts, if they begin now
+   * @param lastOffset the last record that shares the attempts, if this is their first conflict
    */
   public int countConflict(long offset, long lastOffset) {
     if (offset > conflictEnd) {
@@ -169,12 +190,18 @@ public final class FailureHistory {
 
   // Outages
 
-  /** Counts a call that has met an outage, and returns how many have in a row. */
+  /**
+   * Counts a call that failed because of an outage, and returns the number of consecutive such
+   * calls.
+   */
   public int countOutage() {
     return ++outages;
   }
 
-  /** Forgets attempts, tolerance and proof, because an outage may have caused the failures. */
+  /**
+   * Resets the attempts, outage tolerance and evidence of all but undecided records, because an
+   * outage may have caused the failures.
+   */
   public void forgive() {
     records.values().removeIf(record -> !record.isUndecided());
     runs.clear();
@@ -183,14 +210,14 @@ public final class FailureHistory {
 
   // Delays
 
-  /** Starts no call before this time, unless records pass meanwhile. */
+  /** Delays all calls until this time, unless records leave the queue in the meantime. */
   public void pauseUntil(long time) {
     isRetrying = true;
     isPaused = true;
     pausedUntil = time;
   }
 
-  /** A record blocks its partition, and is tried again slowly. */
+  /** Schedules a slow retry of a record that blocks its partition. */
   void blocked(long offset, long now) {
     blocks++;
     var record = records.computeIfAbsent(offset, unknown -> new FailingRecord(now));
@@ -227,12 +254,12 @@ public final class FailureHistory {
 
   // Outputs that Kafka refuses
 
-  /** This record is given up without another call. */
+  /** Marks a record whose output Kafka rejected, so that it is given up without another call. */
   void refused(RecordFailure failure) {
     refused = failure;
   }
 
-  /** Returns the {@link #refused} failure once, if it is that of this record. */
+  /** Returns and clears the {@link #refused} failure. Empty if it belongs to another record. */
   Optional<RecordFailure> takeRefusal(InputRecord record) {
     var failure = Optional.ofNullable(refused);
     refused = null;
@@ -240,8 +267,8 @@ public final class FailureHistory {
   }
 
   /**
-   * A refusal is only known at the commit. Until its record is found, each batch waits for the
-   * commit of the previous one.
+   * Makes each batch wait for the previous batch's commit until the record with the rejected output
+   * is found, because a rejection is only detected at commit time.
    */
   void awaitEachCommit(boolean awaits) {
     awaitsEachCommit = awaits;
@@ -263,9 +290,9 @@ public final class FailureHistory {
   // Assignments
 
   /**
-   * The partition is taken away.
+   * Handles the loss of the partition.
    *
-   * @param wait why a record blocks it, or null
+   * @param wait why a record blocks the partition, or null
    */
   void suspend(long committedOffset, PartitionWait wait) {
     forgive();
@@ -285,7 +312,7 @@ public final class FailureHistory {
     return offset < suspendedAt;
   }
 
-  /** Continues at this offset. Returns the wait that still holds. */
+  /** Resumes at this offset after a reassignment. Returns the earlier wait if it still applies. */
   Optional<PartitionWait> resumeAt(long offset) {
     records.headMap(offset).clear();
     var wait = Optional.ofNullable(suspendedWait).filter(known -> known.offset() >= offset);

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Delays the next fetch of a partition whose records the client could not read. Records before them
- * are still processed.
+ * Delays the next fetch of a partition whose records the client could not read. Earlier records are
+ * still processed.
  */
 public final class FetchRetry {
 

@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
  * Counts the records that a partition has given up in a row, for {@code onPoison.maxConsecutive}.
  * Each offset is committed with its count. Used by the loop thread only.
  *
- * <p>During a rollout, an old worker can get a partition back from the corrected version. So a
- * version that has reached the limit stays there until it succeeds itself.
+ * <p>During a rollout, an old worker can get a partition back from the corrected version. A version
+ * that has reached the limit therefore remains at the limit until it processes a record
+ * successfully itself.
  */
 public final class GivenUpSeries {
 
@@ -26,7 +27,7 @@ public final class GivenUpSeries {
   private boolean hasBatch;
   private boolean extendsEarlierSeries;
 
-  /** The count after a batch, and the highest that one of its records has reached. */
+  /** The count after a batch, and the highest count reached within the batch. */
   private record Counts(int last, int highest) {}
 
   /** With a limit of 0, nothing is counted. */
@@ -41,22 +42,25 @@ public final class GivenUpSeries {
     this.uncommitted = uncommitted;
   }
 
-  /** Whether this many next records could all be given up. */
+  /** Whether the next {@code records} records could all be given up without exceeding the limit. */
   public boolean hasRoomFor(int records) {
     return limit == 0 || records <= limit - count();
   }
 
-  /** Whether the partition's next batch may give up these of its records. */
+  /** Whether the partition's next batch can give up these records without exceeding the limit. */
   public boolean allows(Batch batch, List<RecordFailure> givenUp) {
     return counts(count(), batch, givenUp).highest() <= limit;
   }
 
-  /** Whether this owner has added to the series of an earlier one, and no record has ended it. */
+  /**
+   * Whether this owner has extended a previous owner's series, and no successful record has ended
+   * it.
+   */
   public boolean extendsEarlierSeries() {
     return extendsEarlierSeries;
   }
 
-  /** The mark of the offset after a batch. */
+  /** The series mark to commit with the offset after a batch. */
   public SeriesMark markAfter(SeriesMark before, Batch batch, List<RecordFailure> givenUp) {
     int count = counts(before.count(), batch, givenUp).last();
     if (limit > 0 && count >= limit) {
@@ -70,7 +74,7 @@ public final class GivenUpSeries {
     return mark.count() > 0 || isOwn(mark);
   }
 
-  /** Must be called before the batch joins the uncommitted ones. */
+  /** Updates the count. Must be called before the batch is added to the uncommitted batches. */
   void batchFinished(Batch batch, List<RecordFailure> givenUp) {
     latest = counts(count(), batch, givenUp).last();
     extendsEarlierSeries = (extendsEarlierSeries || !hasBatch) && latest > batch.size();
@@ -93,7 +97,7 @@ public final class GivenUpSeries {
     return version.get() + ":" + limit;
   }
 
-  /** A stage may name its rejections in any order. */
+  /** Counts in offset order, because a stage can report its rejections in any order. */
   private Counts counts(int before, Batch batch, List<RecordFailure> givenUp) {
     if (limit == 0 || givenUp.isEmpty()) {
       return new Counts(0, 0);

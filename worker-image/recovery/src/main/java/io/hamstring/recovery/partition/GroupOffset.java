@@ -10,8 +10,8 @@ import io.hamstring.stage.Partition;
 import java.util.Optional;
 
 /**
- * The offset that the group has committed for an assigned partition, with its metadata. Other
- * packages can only ask it. Used by the loop thread only.
+ * The offset that the group has committed for an assigned partition, with its metadata. Read-only
+ * for other packages. Used by the loop thread only.
  */
 public final class GroupOffset {
 
@@ -25,7 +25,7 @@ public final class GroupOffset {
 
   private OffsetMetadata metadata = OffsetMetadata.NONE;
 
-  /** Describes the offset to the stage; null until that is needed. */
+  /** The offset as described to the stage; created lazily. */
   private InputPosition inputPosition;
 
   GroupOffset(String group, Partition partition) {
@@ -58,12 +58,12 @@ public final class GroupOffset {
     return found.with(found.deliveries().before(position.offset()));
   }
 
-  /** Null until the group has an offset that this worker can use. */
+  /** The committed position; null until the group has an offset that this worker can use. */
   public Position committed() {
     return committed;
   }
 
-  /** Where the partition starts, as long as that is not committed. */
+  /** The partition's start position, until it is committed. */
   Optional<Position> uncommittedStart() {
     return Optional.ofNullable(start);
   }
@@ -82,7 +82,7 @@ public final class GroupOffset {
     return metadata.topicId();
   }
 
-  /** What the group has committed. The start must be known. */
+  /** The committed offset as described to the stage. The start position must be known. */
   public InputPosition inputPosition() {
     if (inputPosition == null) {
       inputPosition = inputPosition(group, partition, stateOffset(), metadata);
@@ -106,7 +106,7 @@ public final class GroupOffset {
         metadata.lookBackFrom());
   }
 
-  /** The committed offset as it is. */
+  /** The committed offset with its metadata unchanged. */
   CommittedOffset stored() {
     return new CommittedOffset(committed, metadata.encoded());
   }
@@ -117,7 +117,9 @@ public final class GroupOffset {
   }
 
   /**
-   * @param inKafka null if the group has none
+   * Whether Kafka's offset is lower than the one that this worker knows to be committed.
+   *
+   * @param inKafka null if the group has no offset
    */
   public boolean isAheadOf(CommittedOffset inKafka) {
     return committed != null && inKafka != null && inKafka.position().offset() < committed.offset();

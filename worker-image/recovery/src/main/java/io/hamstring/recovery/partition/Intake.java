@@ -6,13 +6,16 @@ import java.time.Duration;
 public enum Intake {
   ALL,
   /**
-   * Only those in front of records that have started. The worker is about to leave, and could
-   * otherwise not commit the later ones.
+   * Only records that precede records that have already started. The worker is about to leave, and
+   * could not otherwise commit the later records.
    */
   GAPS,
   NONE;
 
-  /** For a worker that leaves. The last third of its time is for running calls and the commit. */
+  /**
+   * The intake of a leaving worker. The last third of the timeout is reserved for running calls and
+   * the commit.
+   */
   public static Intake whileLeaving(Duration timeout, long deadline, long now) {
     return deadline - now > timeout.toNanos() / 3 ? GAPS : NONE;
   }

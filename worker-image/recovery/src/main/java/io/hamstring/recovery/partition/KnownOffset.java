@@ -1,4 +1,4 @@
 package io.hamstring.recovery.partition;
 
-/** An offset that this worker has seen committed, with the ID of its topic or an empty text. */
+/** An offset that this worker has seen committed, with its topic ID or an empty string. */
 record KnownOffset(long offset, String topicId) {}

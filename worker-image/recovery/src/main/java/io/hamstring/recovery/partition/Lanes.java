@@ -13,24 +13,27 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * The calls for the first records of a partition's queue. A lane has one call at a time, in the
- * order of the records. The lane is the whole partition, or with parallel records the key. Used by
- * the loop thread only.
+ * Tracks the calls for the records at the head of a partition's queue. A lane is the whole
+ * partition, or one key with {@code parallelRecords}, and runs one call at a time in record order.
+ * Used by the loop thread only.
  *
- * <p>If a partition goes back, all its calls are dropped, because each key must see its later
- * records again after the repeated ones. After an outage there is one call at a time until one
- * succeeds, so that the service does not get all waiting calls at once.
+ * <p>When a partition is reprocessed, all its calls are dropped, because each key's later records
+ * must be processed again after the earlier ones. After an outage there is one call at a time until
+ * one succeeds, so that the service does not get all waiting calls at once.
  */
 final class Lanes {
 
-  /** With fewer, a few poison records in a row would keep others from proving the service. */
+  /**
+   * The lower bound for {@link #maxFailing}. With a lower limit, a few consecutive poison records
+   * would block the records whose success proves that there is no outage.
+   */
   private static final int MIN_FAILING_LIMIT = 16;
 
   private final RecordQueue queue;
   private final FailureHistory history;
   private final boolean byKey;
 
-  /** No new record starts while this many fail, as they do in an outage. */
+  /** No new record starts while this many calls are failing, as happens in an outage. */
   private final int maxFailing;
 
   private final ArrayDeque<Call> calls = new ArrayDeque<>();
@@ -40,7 +43,10 @@ final class Lanes {
       new PriorityQueue<>((one, other) -> Long.signum(one.retryAt - other.retryAt));
   private final Map<String, Call> lastOfLane = new HashMap<>();
 
-  /** The calls that fail as in an outage: they have no result, and are not known to be at fault. */
+  /**
+   * The failed calls that may indicate an outage, because their records are not known to be at
+   * fault.
+   */
   private final Set<Call> failing = new HashSet<>();
 
   private int records;
@@ -48,7 +54,7 @@ final class Lanes {
   private long lastStarted = -1;
   private long nextNumber;
 
-  /** Includes the dropped calls. */
+  /** The number of running calls, including dropped ones. */
   private int running;
 
   private int dropped;
@@ -70,12 +76,12 @@ final class Lanes {
     return records;
   }
 
-  /** How many calls have not returned, including those whose records were taken back. */
+  /** How many calls have not returned, including dropped calls. */
   int running() {
     return running;
   }
 
-  /** The memory of outcomes that wait for earlier records. */
+  /** The memory used by outcomes that are waiting for earlier records. */
   long outcomeBytes() {
     return outcomeBytes;
   }
@@ -102,7 +108,7 @@ final class Lanes {
     return calls.isEmpty() ? 0 : (int) Math.max(0, lastStarted - calls.getFirst().number + 1);
   }
 
-  /** Whether a call waits in front of one that has started. */
+  /** Whether a call that has not started precedes one that has. */
   boolean hasGaps() {
     return calls.stream()
         .takeWhile(call -> call.number < lastStarted)
@@ -112,8 +118,8 @@ final class Lanes {
   /**
    * The oldest call that can start now, or null.
    *
-   * @param reach only this many calls from the front may start
-   * @param size the most records of a new call
+   * @param reach only this many calls from the head of the queue can start
+   * @param size the maximum number of records in a new call
    * @param end new calls get only records before this offset
    */
   Call next(int reach, int size, long end, long now) {
@@ -169,7 +175,7 @@ final class Lanes {
     ready.add(call);
   }
 
-  /** Tries a call that has failed again after the delay of its record. */
+  /** Schedules a failed call for a retry after its record's backoff. */
   void retry(Call call, long now) {
     failing.add(call);
     call.status = Call.Status.BACKING_OFF;
@@ -178,16 +184,16 @@ final class Lanes {
   }
 
   /**
-   * Keeps the outcome of a call until all earlier ones have theirs.
+   * Stores the outcome of a call until all earlier calls have finished.
    *
-   * @param bytes the memory of the outcome
+   * @param bytes the memory used by the outcome
    */
   void finish(Call call, CallOutcome outcome, long bytes) {
     call.status = Call.Status.FINISHED;
     call.outcome = outcome;
     call.outcomeBytes = bytes;
     outcomeBytes += bytes;
-    // Behind the first call, only one that is at fault finishes with a failure.
+    // A call other than the first finishes with a failure only if its record is at fault.
     if (call.hasResult() || !isFirst(call)) {
       failing.remove(call);
     } else {
@@ -211,7 +217,10 @@ final class Lanes {
     return !calls.isEmpty() && calls.getFirst().status == Call.Status.FINISHED;
   }
 
-  /** Up to {@code limit} first calls that all have a result, or a failed first one, or none. */
+  /**
+   * Up to {@code limit} leading calls that have a result; or else the first call if it failed; or
+   * else an empty list.
+   */
   List<Call> finished(int limit) {
     var finished = new ArrayList<Call>();
     for (var call : calls) {
@@ -223,7 +232,10 @@ final class Lanes {
     return finished.isEmpty() && startsFinished() ? List.of(calls.getFirst()) : finished;
   }
 
-  /** Removes finished calls. Those of their records that are still queued get new calls. */
+  /**
+   * Removes the first {@code count} calls, which have finished. Any of their records that remain
+   * queued get new calls.
+   */
   void removeFirst(int count) {
     for (int i = 0; i < count; i++) {
       var call = calls.removeFirst();
@@ -235,7 +247,8 @@ final class Lanes {
       failing.remove(call);
     }
     var first = calls.peekFirst();
-    // Its failures may be those of an outage that is over, so only a new attempt can decide.
+    // The new first record may have failed in an outage that has since ended, so retry it
+    // immediately.
     if (first != null
         && history.of(first.firstRecord()).filter(FailingRecord::isBeyondAttempts).isPresent()
         && backingOff.remove(first)) {
@@ -259,7 +272,10 @@ final class Lanes {
     }
   }
 
-  /** Forgets all calls: each lane has to see its later records again after the repeated ones. */
+  /**
+   * Drops all calls, because each lane's later records must be processed again after the
+   * reprocessed ones.
+   */
   void dropAll() {
     askToStop();
     calls.forEach(call -> call.isDropped = true);

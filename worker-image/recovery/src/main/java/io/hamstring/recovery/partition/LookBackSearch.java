@@ -5,13 +5,16 @@ import io.hamstring.recovery.client.Position;
 import java.util.ArrayDeque;
 
 /**
- * Finds the last records before the committed offset, and starts their replay. Offsets do not count
- * records: transaction markers, aborted and compacted records leave gaps. So it reads a range, and
- * a longer one if that had too few. Used by the loop thread only.
+ * Finds the last records before the committed offset, and starts replaying them to rebuild the
+ * state. Transaction markers, aborted records and compaction leave gaps in the offsets, so the
+ * search reads a range and widens it if it contains too few records. Used by the loop thread only.
  */
 public final class LookBackSearch {
 
-  /** Enough if each record has its own transaction marker. */
+  /**
+   * The initial range per wanted record, which suffices even if each record has its own transaction
+   * marker.
+   */
   private static final int FIRST_OFFSETS_PER_RECORD = 2;
 
   private static final int GROWTH = 4;
@@ -47,7 +50,7 @@ public final class LookBackSearch {
     queue.dropBefore(first);
     if (partition.position().offset() < end) {
       if (partition.isPaused()) {
-        // They do not fit into the memory, so the replay fetches them again.
+        // The records do not fit in memory, so the replay fetches them again.
         queue.clear();
       }
       return false;

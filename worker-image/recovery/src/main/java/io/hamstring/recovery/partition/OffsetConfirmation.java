@@ -19,7 +19,10 @@ final class OffsetConfirmation {
 
   private final StartOffsetPolicy policy;
 
-  /** Stable offsets do not change while a partition awaits its start, so one response suffices. */
+  /**
+   * The coordinator's responses. Stable offsets do not change while a partition is waiting to
+   * start, so one response per partition suffices.
+   */
   private final Map<PartitionState, Map<Partition, CommittedOffset>> responses = new HashMap<>();
 
   OffsetConfirmation(StartOffsetPolicy policy) {
@@ -27,10 +30,10 @@ final class OffsetConfirmation {
   }
 
   /**
-   * Asks the coordinator about those of the partitions that it has not confirmed yet.
+   * Asks the coordinator for the offsets that it has not confirmed yet.
    *
    * @param starting new partitions whose offsets are stable; an unstable one would delay all
-   * @return whether the coordinator has responded, or did not have to
+   * @return whether the coordinator has responded, or no request was required
    */
   boolean request(
       ConsumerClient consumer, Collection<PartitionState> starting, OffsetSnapshot snapshot) {
@@ -50,7 +53,10 @@ final class OffsetConfirmation {
     return response.isPresent();
   }
 
-  /** Whether offset, leader epoch and metadata are equal, or there is no offset in either. */
+  /**
+   * Whether the snapshot and the coordinator agree on the offset, leader epoch and metadata, or
+   * both have no offset.
+   */
   boolean isConfirmed(PartitionState state, OffsetSnapshot snapshot) {
     return only(policy.dependsOn(state.partition, snapshot), snapshot.committed())
         .equals(responses.get(state));

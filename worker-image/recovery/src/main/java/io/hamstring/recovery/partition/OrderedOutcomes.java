@@ -3,8 +3,8 @@ package io.hamstring.recovery.partition;
 import java.util.List;
 
 /**
- * Passes on the outcomes of a partition's calls in order, as ordinary batches, so that commits and
- * poison records need not know of lanes. Used by the loop thread only.
+ * Delivers the outcomes of a partition's calls in record order, as ordinary batches, so that commit
+ * and poison record handling are independent of parallel processing. Used by the loop thread only.
  */
 final class OrderedOutcomes {
 
@@ -37,7 +37,7 @@ final class OrderedOutcomes {
     }
   }
 
-  /** Passes on up to {@code limit} parallel records that have a result, or one that has failed. */
+  /** Delivers up to {@code limit} parallel records that have a result, or one that has failed. */
   void collect(int limit, OutcomeHandler handler, long now) {
     var calls = lanes.finished(limit);
     var first = calls.get(0);
@@ -51,7 +51,8 @@ final class OrderedOutcomes {
     if (queue.size() < queued) {
       lanes.removeFirst(calls.size());
     } else if (!partition.series.hasRoomFor(1) && partition.isBlockedAt(first.firstRecord())) {
-      // The rejections behind it have the same cause, and must not outlast its repair.
+      // Discard the later rejections, which have the same cause and must not persist once it is
+      // fixed.
       partition.dropCalls();
     } else if (calls.size() == 1) {
       lanes.repeatFirst(now);
@@ -73,7 +74,10 @@ final class OrderedOutcomes {
     return earliest;
   }
 
-  /** Passes on the outcome of the first records, as far as the partition can go. */
+  /**
+   * Delivers the outcome of the first queued records, stopping at the first part that the handler
+   * does not accept.
+   */
   private void accept(
       Call first, CallOutcome outcome, long startedAt, OutcomeHandler handler, long now) {
     InFlightBatch batch = null;

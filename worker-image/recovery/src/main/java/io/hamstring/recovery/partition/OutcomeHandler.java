@@ -3,34 +3,34 @@ package io.hamstring.recovery.partition;
 import io.hamstring.stage.Result;
 
 /**
- * Gets the outcomes of a partition's calls in the order of their records. These are still the first
- * of the queue, and are tried again unless the handler lets them pass.
+ * Receives the outcomes of a partition's calls in record order. The records are still at the head
+ * of the queue, and are retried unless the handler removes them.
  */
 public interface OutcomeHandler {
 
-  /** What follows a call of a parallel record that is not the first of its partition. */
+  /** The next action for a parallel record that is not the first in its partition. */
   enum Next {
-    /** Its outcome waits for those of the earlier records. */
+    /** Keep the outcome until the earlier records have finished. */
     KEEP_OUTCOME,
-    /** It is tried again after the delay of its record. */
+    /** Retry the record after its backoff. */
     RETRY,
-    /** It is tried again when the service is back. */
+    /** Retry the record when the service is available again. */
     AWAIT_SERVICE
   }
 
   /**
-   * The records have a result, which may reject some.
+   * Handles a result, which may include rejected records.
    *
-   * @param isQuick whether they would cost little to repeat
+   * @param isQuick whether the records would be cheap to reprocess
    */
   void succeeded(PartitionState partition, InFlightBatch batch, Result<?> result, boolean isQuick);
 
-  /** One of the records has caused the outcome's failure. */
+  /** Handles a failure caused by one of the batch's records. */
   void failed(PartitionState partition, InFlightBatch batch, CallOutcome outcome);
 
   /** The memory that an outcome uses while it waits for earlier records. */
   long waitingBytes(CallOutcome outcome);
 
-  /** The part of a call's memory that its outputs have used. */
+  /** The fraction of a call's output memory limit that the outcome uses. */
   double memoryShare(CallOutcome outcome);
 }

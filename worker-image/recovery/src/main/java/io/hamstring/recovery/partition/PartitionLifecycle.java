@@ -7,14 +7,14 @@ import java.util.Map;
 
 /**
  * The phase of a partition. A partition advances from {@code LOCATING} to {@code RUNNING}; waiting
- * and draining interrupt that, and it then continues where it was. Each change is checked against
- * the table in {@link PartitionPhase}. Used by the loop thread only.
+ * and draining interrupt that, after which the partition resumes its previous phase. Each change is
+ * checked against the table in {@link PartitionPhase}. Used by the loop thread only.
  */
 final class PartitionLifecycle {
 
   private final Partition partition;
 
-  /** The reasons to report; that of {@link WaitSource#SERVICE} is null. */
+  /** The reason to report for each active wait; null for {@link WaitSource#SERVICE}. */
   private final Map<WaitSource, PartitionWait> waits = new EnumMap<>(WaitSource.class);
 
   private PartitionPhase phase = PartitionPhase.LOCATING;
@@ -29,7 +29,7 @@ final class PartitionLifecycle {
     return phase;
   }
 
-  /** The phase in which the partition is whenever it neither waits nor drains. */
+  /** The phase that applies whenever the partition is neither waiting nor draining. */
   PartitionPhase progress() {
     return progress;
   }
@@ -61,7 +61,7 @@ final class PartitionLifecycle {
     return waits.containsKey(source);
   }
 
-  /** Null if it does not wait for this. */
+  /** The reason for this wait, or null if the partition is not waiting for {@code source}. */
   PartitionWait reason(WaitSource source) {
     return waits.get(source);
   }
@@ -71,7 +71,7 @@ final class PartitionLifecycle {
     return waits.isEmpty() ? null : waits.values().iterator().next();
   }
 
-  /** Whether it waits for something that no call can end. */
+  /** Whether the partition is waiting for something that no stage call can resolve. */
   boolean isStopped() {
     return isStopped;
   }

@@ -19,12 +19,12 @@ public final class PartitionLoad {
     this.hasKeyLanes = hasKeyLanes;
   }
 
-  /** The number of queued records, including those of calls. */
+  /** The number of queued records, including those assigned to calls. */
   public int queued() {
     return queue.size();
   }
 
-  /** The record at this place of the queue, or null if the queue is shorter. */
+  /** The record at this index in the queue, or null if the queue is shorter. */
   public InputRecord queuedRecord(int index) {
     return queue.get(index);
   }
@@ -34,12 +34,15 @@ public final class PartitionLoad {
     return lanes.records();
   }
 
-  /** How many calls have not returned, including those whose records were taken back. */
+  /** How many calls have not returned, including dropped calls. */
   public int runningCalls() {
     return lanes.running();
   }
 
-  /** The number of queued records that are not in the running batch. Parallel records all count. */
+  /**
+   * The number of queued records that are not in the running batch. With {@code parallelRecords},
+   * all queued records count.
+   */
   public int backlog() {
     return queue.size() - (hasKeyLanes ? 0 : lanes.records());
   }
@@ -48,7 +51,7 @@ public final class PartitionLoad {
     return queue.bytes(queue.size() - backlog(), backlog());
   }
 
-  /** The memory of outcomes that wait for earlier records. */
+  /** The memory used by outcomes that are waiting for earlier records. */
   public long outcomeBytes() {
     return lanes.outcomeBytes();
   }

@@ -6,20 +6,22 @@ import java.util.Set;
 public enum PartitionPhase {
   /** The worker looks up the committed offset. */
   LOCATING,
-  /** The offset is known, but not the stage's state at that offset. */
+  /** The offset is known, but the stage's state at that offset has not been restored yet. */
   RESTORING,
   /** Records before the committed offset are processed without output, to rebuild the state. */
   REPLAYING,
-  /** Its records are processed. */
+  /** The partition's records are being processed. */
   RUNNING,
-  /** It cannot continue because of a {@link WaitSource}. */
+  /** The partition is blocked by a {@link WaitSource}. */
   WAITING,
-  /** It starts no call, because it is given up or the records of running calls were taken back. */
+  /**
+   * No new call starts, because the partition is being released or its running calls were dropped.
+   */
   DRAINING,
-  /** It belongs to the worker no longer, and all its calls have returned. */
+  /** The partition is no longer assigned to the worker, and all its calls have returned. */
   RELEASED;
 
-  /** The table of transitions. */
+  /** The phases that can follow this one. */
   Set<PartitionPhase> successors() {
     return switch (this) {
       case LOCATING -> Set.of(RESTORING, DRAINING);

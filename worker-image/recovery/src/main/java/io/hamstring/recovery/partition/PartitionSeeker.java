@@ -36,7 +36,10 @@ final class PartitionSeeker {
   private final AssignedPartitions partitions;
   private final RecoveryTracker recoveryTracker;
 
-  /** The position that the log lacks, or after a truncation, up to where the log is unchanged. */
+  /**
+   * Per partition, the out-of-range position, or after a truncation, the offset at which the log
+   * diverges.
+   */
   private final Map<PartitionState, Long> outOfRange = new HashMap<>();
 
   /** Log ends below a partition's position, until the partition has acted on a verified one. */
@@ -46,8 +49,8 @@ final class PartitionSeeker {
   private final Set<PartitionState> foreignEpochs = new HashSet<>();
 
   /**
-   * Partitions whose leader the consumer ignores because it has seen a higher epoch, and whether
-   * the committed offset had that epoch at their start.
+   * Partitions whose leader the consumer ignores because it has seen a higher epoch. The value is
+   * whether the committed offset had that epoch when the partition started.
    */
   private final Map<PartitionState, Boolean> ignoredLeaders = new HashMap<>();
 
@@ -88,7 +91,10 @@ final class PartitionSeeker {
     ignoredLeaders.clear();
   }
 
-  /** Whether a new consumer is needed, and would not read the same epoch again. */
+  /**
+   * Whether the consumer ignores a leader and must be replaced. False while a new consumer would
+   * read the same high epoch from the committed offset.
+   */
   boolean mustReplaceConsumer() {
     ignoredLeaders.keySet().removeIf(state -> !partitions.all().contains(state));
     return ignoredLeaders.entrySet().stream()
@@ -113,8 +119,8 @@ final class PartitionSeeker {
   }
 
   /**
-   * Moves the partitions whose position is lost, and parks the new ones that the response says
-   * nothing about. Returns the descriptions of lost records.
+   * Repositions the partitions whose position is out of range, and pauses the new partitions for
+   * which the response is incomplete. Returns the descriptions of lost records.
    */
   List<String> apply(ConsumerClient consumer, Response response) {
     outOfRange.keySet().retainAll(partitions.all());
@@ -215,7 +221,10 @@ final class PartitionSeeker {
     }
   }
 
-  /** The consumer's position of a parked partition is meaningless. */
+  /**
+   * Collects what the worker knows about a partition. An out-of-range report for a parked partition
+   * is ignored, because its position is only a placeholder.
+   */
   private StartOffsetPolicy.LocalView localView(PartitionState state, OffsetSnapshot snapshot) {
     var topic = state.partition.topic();
     return new StartOffsetPolicy.LocalView(

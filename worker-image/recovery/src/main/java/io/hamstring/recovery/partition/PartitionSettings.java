@@ -16,8 +16,9 @@ import java.time.Duration;
  *
  * @param targetBatchTime batches grow beyond their size until one takes this long; zero if they
  *     must not grow
- * @param allowsPartialBatches whether a batch can start before it is full or its timeout is over
- * @param hasKeyLanes whether each key is a lane, and not the whole partition
+ * @param allowsPartialBatches whether a batch can start before it is full or its timeout expires
+ * @param hasKeyLanes whether records are ordered per key instead of per partition ({@code
+ *     parallelRecords})
  * @param isBlocking whether calls run on processing threads, because they may wait for something
  * @param oldestFirst whether the partition with the oldest record comes next
  * @param storesDeliveries whether each offset says how far the stage has delivered its records
@@ -38,7 +39,7 @@ public record PartitionSettings(
     int threads,
     OnPoison onPoison) {
 
-  /** Chooses them from the worker's settings and what the stage requires. */
+  /** Derives the settings from the worker's configuration and the stage's requirements. */
   public static PartitionSettings of(
       WorkerSettings settings, StageProcessor<?> processor, GroupCommit groupCommit) {
     var stage = settings.stage();
@@ -46,7 +47,8 @@ public record PartitionSettings(
         new BatchLimits(processor.batchSize().orElse(null), processor.batchTimeout().orElse(null));
     var batch = settings.effectiveBatchLimits(stageLimits);
     boolean hasStageLimits = stageLimits.size() != null || stageLimits.timeout() != null;
-    // Group commit makes waiting needless, so batches wait only if the user has asked for it.
+    // With group commit, batches do not need to fill up, so they wait only if the user has
+    // configured a timeout.
     boolean hasOwnTimeout =
         !batch.timeout().isZero()
             && !batch.timeout().equals(BatchSettings.DEFAULT_LIMITS.timeout());
@@ -68,7 +70,10 @@ public record PartitionSettings(
         stage.onPoison());
   }
 
-  /** The limit of a partition, or 0. Dead letters that are processed again may all fail again. */
+  /**
+   * The {@code onPoison.maxConsecutive} limit for a partition, or 0 for none. The dead-letter topic
+   * has no limit, because reprocessed dead letters may all fail again.
+   */
   int maxConsecutive(Partition partition) {
     return partition.topic().equals(onPoison.deadLetterTopic()) ? 0 : onPoison.maxConsecutive();
   }
@@ -78,7 +83,10 @@ public record PartitionSettings(
     return !targetBatchTime.isZero();
   }
 
-  /** Batches start small if they need not be full, so that the first output comes early. */
+  /**
+   * The size of the first batch. It is 1 if partial batches are allowed, so that the first output
+   * is written early.
+   */
   public int firstBatchSize() {
     return allowsPartialBatches ? 1 : batchSize;
   }

@@ -8,12 +8,12 @@ import io.hamstring.stage.InputPosition;
 import java.util.Optional;
 
 /**
- * Says what a partition has to commit: an offset without a batch, the metadata of each offset, and
- * the changes of its state. Other packages can only ask it. Used by the loop thread only.
+ * Determines what a partition must commit: offsets without a batch, the metadata of each offset,
+ * and state changes. Read-only for other packages. Used by the loop thread only.
  */
 public final class PositionCommits {
 
-  /** With this many queued records, the next owner has to catch up. */
+  /** The number of queued records that counts as a backlog when the partition is revoked. */
   private static final int BACKLOG = 100;
 
   private final PartitionState partition;
@@ -21,14 +21,14 @@ public final class PositionCommits {
   private final CrashTracker crashTracker;
 
   /**
-   * Whether the committed offset has to be committed again: so that it does not expire, or for a
-   * copy.
+   * Whether the offset must be recommitted, to keep it from expiring or to accompany part of a
+   * store copy.
    */
   private boolean refreshDue;
 
   private boolean isRefreshDeferred;
 
-  /** Whether there are records to fetch, and the start has not been committed. */
+  /** Whether there are records to fetch and no offset has been committed since the assignment. */
   private boolean startNotCommitted;
 
   private boolean hasCommittedBatch;
@@ -40,12 +40,12 @@ public final class PositionCommits {
     this.crashTracker = crashTracker;
   }
 
-  /** Continues at the committed offset, in a log whose readable records end before {@code end}. */
+  /** Resumes at the committed offset, in a log whose readable records end before {@code end}. */
   void continueUpTo(long end) {
     startNotCommitted = end > offset.committed().offset();
   }
 
-  /** What the group has committed. The start must be known. */
+  /** The committed offset as described to the stage. The start position must be known. */
   public InputPosition inputPosition() {
     return offset.inputPosition();
   }
@@ -88,12 +88,12 @@ public final class PositionCommits {
     return changed.isEmpty() && refreshDue ? Optional.of(offset.stored()) : changed;
   }
 
-  /** Whether the end of an attempt has to be committed before any output. */
+  /** Whether the end of a crash suspect's attempt must be committed before any output. */
   public boolean mustWithdrawAttempt() {
     return crashTracker.mustWithdrawAttempt();
   }
 
-  /** The metadata of a later offset. */
+  /** The metadata to commit with the offset {@code later}. */
   public OffsetMetadata metadataAt(long later) {
     return offset.metadata().with(crashTracker.markAt(later));
   }
@@ -107,10 +107,11 @@ public final class PositionCommits {
   }
 
   /**
-   * Keeps the offset from expiring. If Kafka's offset is behind that of a store, the changelog may
-   * have gone back with it, and a commit would hide that.
+   * Recommits the offset to keep it from expiring. The commit is deferred if Kafka's offset is
+   * behind the store's, because the changelog may have been truncated as well and a commit would
+   * hide that.
    *
-   * @param inKafka null if the group has none
+   * @param inKafka null if the group has no offset
    */
   void refresh(CommittedOffset inKafka) {
     isRefreshDeferred = partition.checkpoint.tail().isPresent() && offset.isAheadOf(inKafka);
@@ -131,7 +132,8 @@ public final class PositionCommits {
   private Optional<CommittedOffset> changedOffset() {
     var start = offset.uncommittedStart();
     if (start.isPresent()) {
-      // A start is not delayed for long, because the next one could be at a later offset.
+      // Commit the start position even if the state is blocked, because a later start could resolve
+      // to a higher offset.
       return partition.hasState() || partition.isStoppedByState()
           ? Optional.of(offset.with(start.get(), crashTracker.startMark()))
           : Optional.empty();
@@ -161,8 +163,9 @@ public final class PositionCommits {
   }
 
   /**
-   * Whether its processed batches must be committed at once: it is new, it drains, Kafka has
-   * refused them, or it cannot process more before that.
+   * Whether the processed batches must be committed immediately, because the partition is newly
+   * assigned, is draining, had dead letters rejected by Kafka, or has reached its limit of
+   * uncommitted records.
    */
   public boolean awaitsCommitOfBatches() {
     return partition.load().hasUncommittedBatches()
@@ -178,8 +181,8 @@ public final class PositionCommits {
 
   /**
    * The offset to commit before the partition is revoked, so that the next owner does not assume a
-   * crash. A partition without a backlog is handed over at once, because the assumption ends with
-   * its few records.
+   * crash. A partition without a backlog is handed over without this commit, because the next owner
+   * stops suspecting a crash after those few records.
    *
    * @param leavesGroup whether the group may become empty, so that old offsets expire
    */
@@ -196,14 +199,19 @@ public final class PositionCommits {
     return crashTracker.isSuspect() || partition.failures().awaitsEachCommit();
   }
 
-  /** What the changelog lacks of the committed state, or null. */
+  /**
+   * The update that brings the changelog towards the committed state, or null if none is required.
+   */
   public ChangelogUpdate changelogUpdate() {
     return partition.hasState() && !partition.isStoppedByState()
         ? partition.checkpoint.stepTo()
         : null;
   }
 
-  /** Where the next slice begins, if the store has to be copied and the partition can do that. */
+  /**
+   * The key at which the next part of a store copy begins, if a copy is due and the partition can
+   * write it.
+   */
   public Optional<byte[]> nextKeyToCopy(CopyLimits limits) {
     return partition.checkpoint.nextKeyToCopy(limits).filter(key -> mayCopy());
   }
@@ -215,7 +223,7 @@ public final class PositionCommits {
         && partition.intake() == Intake.ALL;
   }
 
-  /** Whether a failure of the worker could now count against the partition's next record. */
+  /** Whether a worker crash would now count against the partition's next record. */
   public boolean isAttempting() {
     return crashTracker.isAttempting();
   }

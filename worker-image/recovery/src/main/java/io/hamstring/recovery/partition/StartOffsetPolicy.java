@@ -30,7 +30,7 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
    * What the worker knows about a partition, apart from the brokers' response.
    *
    * @param firstTopicId the first ID that the worker has seen for the topic, or null
-   * @param formerOffset the committed offset when the worker last gave up the partition
+   * @param formerOffset the committed offset when the worker last released the partition
    * @param lostPosition the out-of-range or divergent offset that the consumer has reported
    * @param hasFetched whether the consumer has fetched from the committed offset
    */
@@ -48,7 +48,7 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
   StartDecision decide(Partition partition, OffsetSnapshot snapshot, LocalView local) {
     var committed = snapshot.committed().get(partition);
     var topic = snapshot.topic(partition.topic());
-    // Brokers delete the committed offsets with a topic.
+    // Deleting a topic also deletes its committed offsets.
     boolean isRecreated =
         committed == null
             ? local.formerOffset().isEmpty()
@@ -68,8 +68,9 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
   }
 
   /**
-   * The partitions whose committed offsets decide where this one starts. In a group without any
-   * offsets it may skip the existing records, which the topic's first partition has to prove.
+   * The partitions whose committed offsets determine where this partition starts. Existing records
+   * can be skipped only if the group has no offsets at all, which is confirmed on the topic's first
+   * partition.
    */
   Set<Partition> dependsOn(Partition partition, OffsetSnapshot snapshot) {
     boolean maySkipRecords =
@@ -82,8 +83,9 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
   }
 
   /**
-   * Whether the committed epoch is not one of this log. Other clients commit arbitrary epochs, the
-   * epochs of another cluster are unrelated, and a restored log can lack the latest ones.
+   * Whether the committed leader epoch does not belong to this log. Other clients commit arbitrary
+   * epochs, the epochs of another cluster are unrelated, and a restored log can lack the latest
+   * ones.
    */
   static boolean hasForeignEpoch(Partition partition, OffsetSnapshot snapshot) {
     var committed = snapshot.committed().get(partition);
@@ -128,7 +130,8 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
     var truncation =
         intoRange(partition, snapshot, position, unchanged)
             .filter(change -> change.to().offset() < offset);
-    // A look-back moves the consumer, and only fetched records show that it has validated before.
+    // A look-back seeks, which skips the consumer's truncation check. Only fetched records prove
+    // that the position has been validated.
     boolean mayHideTruncation =
         hasLookBack && !local.hasFetched() && snapshot.ranges().get(partition).end() > offset;
     if (leaderKnows
@@ -144,7 +147,10 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
         : new Resume(position, metadata);
   }
 
-  /** A restored broker can reuse an epoch, so only a higher one proves anything. */
+  /**
+   * Whether the leader's epoch is higher than the position's. An equal epoch proves nothing,
+   * because a restored broker can reuse an epoch.
+   */
   private static boolean hasLaterLeader(
       Partition partition, OffsetSnapshot snapshot, Position position) {
     return position.leaderEpoch() >= 0 && snapshot.leaderEpoch(partition) > position.leaderEpoch();

@@ -17,13 +17,16 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A partition's state, and what Kafka holds of it so that its next owner can restore it: the
- * content of the changelog, and a part of the offset's metadata. Other packages can only ask it.
- * Used by the loop thread only.
+ * A partition's in-memory state, and its copy in Kafka from which the next owner restores it: the
+ * changelog content and part of the offset metadata. Read-only for other packages. Used by the loop
+ * thread only.
  */
 public final class StateCheckpoint {
 
-  /** A whole store may be more than the brokers accept before a transaction times out. */
+  /**
+   * The bytes per transaction when rewriting a changelog, because writing a whole store could
+   * exceed the transaction timeout.
+   */
   private static final long CATCH_UP_BYTES = 512 << 10;
 
   private final Partition partition;
@@ -43,10 +46,13 @@ public final class StateCheckpoint {
   /** The content of the changelog, or null while the worker does not write to it. */
   private StateSnapshot logged;
 
-  /** Null while {@link #logged} is. */
+  /** The part of the changelog that a restore would read; null whenever {@link #logged} is null. */
   private ChangelogTail tail;
 
-  /** Whether the changelog has had the committed state since the worker began to write it. */
+  /**
+   * Whether the changelog has caught up with the committed state since the worker began writing to
+   * it.
+   */
   private boolean caughtUp;
 
   private boolean hasStoppedLogging;
@@ -55,7 +61,8 @@ public final class StateCheckpoint {
   private long committedWrites;
 
   /**
-   * @param storesReplayLimits whether each offset carries them, for a stage with a look-back
+   * @param storesReplayLimits whether each offset includes {@link ReplayLimits}, which a stage with
+   *     a look-back requires
    */
   StateCheckpoint(
       Partition partition,
@@ -108,7 +115,10 @@ public final class StateCheckpoint {
     return store.totals().bytes() - smaller.totals().bytes();
   }
 
-  /** Takes over what the previous owner has committed; {@code committed} is null without one. */
+  /**
+   * Loads the metadata that the previous owner committed; {@code committed} is null if there is no
+   * offset.
+   */
   void found(CommittedOffset committed, OffsetSnapshot snapshot) {
     logStart = snapshot.ranges().get(partition).start();
     var topic = snapshot.topic(partition.topic());
@@ -120,7 +130,8 @@ public final class StateCheckpoint {
     var metadata = OffsetMetadata.parse(committed.metadata());
     if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
       found = FoundState.of(committed.position().offset(), committed.metadata());
-      // This owner may also hand the partition over before it reads the changelog.
+      // Preserve the fact that there was no offset, in case this owner also loses the partition
+      // before reading the changelog.
       isInDoubt |= found.offset() < 0;
       unprovenWriter = ReplayMetadata.unprovenWriterIn(committed.metadata());
       long afterPoison =
@@ -129,7 +140,10 @@ public final class StateCheckpoint {
     }
   }
 
-  /** How many partitions the topic had when the group began to read it, if that is known. */
+  /**
+   * How many partitions the topic had when the group began to read it, or {@code Integer.MAX_VALUE}
+   * if unknown.
+   */
   private int initialPartitionCount(OffsetSnapshot snapshot) {
     return snapshot.committed().entrySet().stream()
         .filter(other -> other.getKey().topic().equals(partition.topic()))
@@ -140,17 +154,20 @@ public final class StateCheckpoint {
         .orElse(Integer.MAX_VALUE);
   }
 
-  /** Whether the group reads this partition for the first time, and began with fewer. */
+  /**
+   * Whether this partition was added after the group began reading the topic, and has no offset
+   * yet.
+   */
   public boolean isAddedPartition() {
     return isAddedPartition;
   }
 
-  /** Whether the group had got past the beginning of the partition. */
+  /** Whether the group had a committed offset above 0 when the partition was assigned. */
   public boolean hadOffset() {
     return found.offset() > 0;
   }
 
-  /** What the previous owner, or a request, has committed. */
+  /** The state metadata committed by the previous owner or a replay request. */
   public FoundState foundState() {
     return found;
   }
@@ -172,7 +189,8 @@ public final class StateCheckpoint {
   }
 
   /**
-   * The version that was to replace this worker's, if it has written state here during its trial.
+   * The version that was meant to replace this worker's version, if it wrote this partition's state
+   * during its canary trial.
    */
   public Optional<String> unprovenSuccessor() {
     return unprovenWriter
@@ -180,7 +198,7 @@ public final class StateCheckpoint {
         .map(WorkerVersion::own);
   }
 
-  /** Which records exist and may be replayed. */
+  /** The limits of a look-back, with the floor raised to the log start offset. */
   public ReplayLimits replayLimits() {
     return new ReplayLimits(Math.max(logStart, replayLimits.floor()), replayLimits.skipped());
   }
@@ -217,7 +235,10 @@ public final class StateCheckpoint {
     return hasStoppedLogging && !storesReplayLimits && (logged == null || mustCatchUp());
   }
 
-  /** Forgets the changelog with its copy, so that it is read and written again. */
+  /**
+   * Forgets the changelog's content and copy after a truncation, so that the changelog is reread
+   * and rewritten.
+   */
   void truncated() {
     stopLogging();
     isTruncated = true;
@@ -251,7 +272,10 @@ public final class StateCheckpoint {
     }
   }
 
-  /** Notes what a transaction has sent. Returns whether a restore can now begin elsewhere. */
+  /**
+   * Updates the tail with a transaction's write. Returns whether the start offset for a restore has
+   * changed.
+   */
   boolean grown(ChangelogWrite write, boolean isCommitted) {
     if (tail == null) {
       return false;
@@ -265,12 +289,12 @@ public final class StateCheckpoint {
     return tail.start() != before;
   }
 
-  /** Where the next slice begins, if the store has to be copied. */
+  /** The key at which the next part of a store copy begins, if a copy is due or in progress. */
   Optional<byte[]> nextKeyToCopy(CopyLimits limits) {
     return caughtUp && logged != null ? tail.nextKeyToCopy(logged, limits) : Optional.empty();
   }
 
-  /** The update of a transaction that only copies. */
+  /** An empty update, for a transaction that only writes part of a store copy. */
   public ChangelogUpdate updateWithoutChanges() {
     return new ChangelogUpdate(partition, inputTag, changelogTopic, logged, logged);
   }
@@ -281,7 +305,10 @@ public final class StateCheckpoint {
     return logged != null && !caughtUp;
   }
 
-  /** The next part of what the changelog lacks of the committed state, or null. */
+  /**
+   * The next update that brings the changelog towards the committed state, or null if none is
+   * required.
+   */
   ChangelogUpdate stepTo() {
     return mustCatchUp() && committedState instanceof StateSnapshot target
         ? new ChangelogUpdate(
@@ -289,7 +316,9 @@ public final class StateCheckpoint {
         : updateTo(committedState);
   }
 
-  /** What brings the changelog to {@code state}, or null if there is nothing to write. */
+  /**
+   * The update that brings the changelog to {@code state}, or null if there is nothing to write.
+   */
   public ChangelogUpdate updateTo(Object state) {
     return caughtUp && logged != null && logged != state && state instanceof StateSnapshot snapshot
         ? new ChangelogUpdate(partition, inputTag, changelogTopic, logged, snapshot)
@@ -297,10 +326,11 @@ public final class StateCheckpoint {
   }
 
   /**
-   * The state that a commit without a batch describes. The changelog may still have expired entries
-   * that were removed from the committed state; the mark then follows their tombstones.
+   * The state whose checksum a commit without a batch stores. If the changelog still contains
+   * expired entries that were removed from the committed state, the checksum reflects only the
+   * tombstones written so far.
    *
-   * @param isUpdated whether the commit has the update of {@link #stepTo}
+   * @param isUpdated whether the commit includes the update from {@link #stepTo}
    */
   Object described(boolean isUpdated) {
     if (isTrimmedTo(committedState)) {
@@ -319,9 +349,10 @@ public final class StateCheckpoint {
   /**
    * Adds the metadata that belongs to {@code state}.
    *
-   * @param state null while it is not restored; what was found then stays
+   * @param state null until the state is restored, in which case the previous owner's metadata is
+   *     preserved
    * @param earlier the previous offset in the same transaction, or null
-   * @param givenUp offset of a record that is passed without changing the state, or -1
+   * @param givenUp the offset of a record that is given up without changing the state, or -1
    */
   public CommittedOffset describe(
       CommittedOffset offset, Object state, CommittedOffset earlier, long givenUp) {
@@ -348,7 +379,10 @@ public final class StateCheckpoint {
         && snapshot.totals().checksum() == mark.checksum();
   }
 
-  /** The note is committed with the state, so no crash can separate them. */
+  /**
+   * Records in the metadata that a version on trial changed the state. This is committed atomically
+   * with the state, so a crash cannot separate the two.
+   */
   private String withWriter(String metadata, StateSnapshot state) {
     var writer = version.get();
     return writer.isOnTrial()

@@ -15,20 +15,25 @@ import java.util.function.Predicate;
  * Merges the partitions by the timestamps of their records, so that a backlog leaves the worker in
  * about the order in which it was produced. Used by the loop thread only.
  *
- * <p>The others wait for a partition that may have older records, but only briefly and only once.
- * So a partition with a problem or with wrong timestamps stops nothing.
+ * <p>Partitions wait for another partition that may have older records, but only briefly and only
+ * once, so a blocked partition or wrong timestamps cannot stall the stage.
  */
 final class TimestampOrder {
 
   private static final long MAX_WAIT = Duration.ofMillis(500).toNanos();
 
-  /** A partition whose records are always the newest may pass the others with one this often. */
+  /**
+   * A partition whose records are always the newest still processes one record at this interval.
+   */
   private static final long MAX_WITHOUT_TURN = Duration.ofSeconds(5).toNanos();
 
-  /** A poll with fewer records shows that there is no backlog. */
+  /** A poll that returns fewer records indicates that there is no backlog. */
   private static final int RECORDS_OF_BACKLOG = 200;
 
-  /** A batch may pass this many older records of each other partition, so that it is not tiny. */
+  /**
+   * A batch can overtake this many older records of each other partition, so that batches do not
+   * become tiny.
+   */
   private static final int MAX_PASSED_RECORDS = 50;
 
   private final Map<Partition, Progress> progress = new HashMap<>();
@@ -38,7 +43,7 @@ final class TimestampOrder {
 
   private static final class Progress {
 
-    /** Where the partition ended when the consumer was last asked. */
+    /** The partition's end offset when its lag was last queried. */
     long end = -1;
 
     OptionalLong awaitedSince = OptionalLong.empty();
@@ -49,7 +54,10 @@ final class TimestampOrder {
     progress.keySet().removeAll(partitions);
   }
 
-  /** Learns which partitions have more to fetch. Asking costs time, so it needs a large poll. */
+  /**
+   * Records which partitions have more to fetch. Querying the lag is costly, so it happens only
+   * after a large poll.
+   */
   void polled(
       int records, Collection<PartitionState> partitions, Function<Partition, OptionalLong> lag) {
     if (records < RECORDS_OF_BACKLOG || partitions.size() < 2) {
@@ -115,7 +123,7 @@ final class TimestampOrder {
     long limit = Long.MAX_VALUE;
     for (var each : partitions) {
       boolean isLong = each.load().queued() >= MAX_PASSED_RECORDS;
-      // An older partition is one that the others no longer wait for.
+      // Ignore partitions with older records, because the wait for them has already expired.
       if (each != chosen
           && each.load().queued() > 0
           && (isLong || hasMoreToFetch(each))

@@ -1,20 +1,20 @@
 package io.hamstring.recovery.partition;
 
-/** What a partition can wait for. If it waits for several of these, it reports the first. */
+/** What a partition can wait for. If several apply, the first in declaration order is reported. */
 enum WaitSource {
-  /** The brokers cannot say yet where it starts. */
+  /** The partition's start offset is not known yet. */
   OFFSET(true),
   /** A stage's own stored offset may be beyond the log end, which is not verified yet. */
   STORED_OFFSET(true),
   DEAD_LETTER_TOPIC(true),
-  /** Its state cannot be read, written or enlarged, or needs a decision. */
+  /** The partition's state cannot be read, written or enlarged, or requires a user's decision. */
   STATE(true),
-  /** A record fails and may not be given up. */
+  /** A record fails, and the worker is not allowed to give it up. */
   RECORD(false),
   /** Something that the stage calls is unavailable. The worker reports it for all partitions. */
   SERVICE(false);
 
-  /** Whether nothing runs meanwhile. Otherwise one call at a time tries again, after a delay. */
+  /** Whether the wait stops all calls. Otherwise, one call at a time is retried after a delay. */
   final boolean stopsCalls;
 
   WaitSource(boolean stopsCalls) {

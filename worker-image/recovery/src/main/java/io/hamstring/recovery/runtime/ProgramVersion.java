@@ -14,7 +14,10 @@ import java.util.zip.CRC32;
  */
 final class ProgramVersion {
 
-  /** Computed when it is first needed, which is only after many failures in a row. */
+  /**
+   * The checksum of this program. Computed on first use, which happens only after many consecutive
+   * failures.
+   */
   static final String CURRENT =
       of(
           System.getenv().getOrDefault(WorkerPodConstants.TEMPLATE, ""),
@@ -38,7 +41,10 @@ final class ProgramVersion {
     return Long.toHexString(checksum.getValue());
   }
 
-  /** Other files than code are left out, because a folder such as "." also has logs. */
+  /**
+   * Lists the names and sizes of JAR and class files only, because a class path directory such as
+   * "." can also contain logs.
+   */
   private static Stream<String> describe(File file) {
     var children = file.listFiles(child -> !Files.isSymbolicLink(child.toPath()));
     if (children != null) {

@@ -3,7 +3,7 @@ package io.hamstring.recovery.runtime;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Shows other threads where a thread is. It shows the thread itself nothing. */
+/** Supplies a thread's stack trace to other threads. Returns an empty list to the thread itself. */
 public record ThreadStack(Thread thread) implements Supplier<List<StackTraceElement>> {
 
   @Override

@@ -20,7 +20,10 @@ final class ChangeTable {
   private static final int FREE = -1;
   private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
-  /** Keys come from input records, so collisions must differ from topic to topic. */
+  /**
+   * The hash seed. Keys come from input records, so the set of colliding keys must differ per
+   * topic.
+   */
   private final long seed;
 
   /** Filled up to {@link #end}; a removed change leaves a null until the next rebuild. */

@@ -11,16 +11,16 @@ import io.hamstring.stage.StateSnapshot;
 import java.util.Optional;
 
 /**
- * The content of one changelog, while it is read in several {@link RestoreTurn}s. It keeps its
- * position from one turn to the next, also after a failure.
+ * Reads one changelog partition over several {@link RestoreTurn}s. The scan keeps its position
+ * between turns, even after a failure.
  *
  * <p>It reads up to the high watermark, because an open transaction can hide committed changes. If
- * the memory is full, it continues with half of the keys, and reads again for the others; for this
- * it may use an eighth more than the memory for state. Of expired entries that do not fit, it keeps
- * only the keys.
+ * memory runs out, the scan continues with half of the keys and reads the others in another pass.
+ * It can temporarily exceed the state memory limit by an eighth. For expired entries that do not
+ * fit, only the keys are kept.
  *
- * <p>It begins at the last copy if the offset names one. Unless the checksum proves what it finds
- * there, it begins again at 0. So nobody decides about a mismatch without knowing all keys.
+ * <p>The scan starts at the last full copy of the store, if the offset metadata refers to one. If
+ * the checksum does not match, it restarts at offset 0, so a mismatch is always based on all keys.
  */
 final class ChangelogScan {
 
@@ -28,13 +28,13 @@ final class ChangelogScan {
 
   final Request request;
 
-  /** An offset that the known changelog had reached before the present turn. */
+  /** An offset that the changelog is known to have reached before the current turn. */
   long knownEnd;
 
   private ChangelogReader.Topic topic;
   private LatestChanges latest;
 
-  /** Where each pass begins. */
+  /** The changelog offset at which each pass begins. */
   private long start;
 
   /** The committed records of this pass, and their size. */
@@ -50,7 +50,8 @@ final class ChangelogScan {
   /**
    * What to read.
    *
-   * @param knownId ID of a topic whose content is known and is not read, or null
+   * @param knownId the topic ID of a changelog whose content is already known and is not reread, or
+   *     null
    * @param needsValues false if the content will be replaced, so that only its keys matter
    */
   record Request(Partition changelog, String knownId, boolean needsValues, FoundState found) {}
@@ -61,8 +62,8 @@ final class ChangelogScan {
   /**
    * The changelog is checked and read.
    *
-   * @param content null if it was known
-   * @param inputTag that of the last record, or null
+   * @param content null if the content was already known
+   * @param inputTag the input topic tag of the last record, or null
    * @param tail what was read; null if the content was known
    */
   record Finished(
@@ -75,25 +76,31 @@ final class ChangelogScan {
   /** The changelog seems too short, and its current leader has not confirmed that. */
   record Unverified(long end) implements Outcome {}
 
-  /** It needs another turn, and nothing is known to be wrong with it. */
+  /** The scan requires another turn, and no problem is known. */
   record Postponed() implements Outcome {}
 
-  /** It has to begin again alone, because the turn's memory was full or a shared request failed. */
+  /**
+   * The scan must restart in a turn of its own, because the shared memory ran out or a shared
+   * request failed.
+   */
   record Separated() implements Outcome {}
 
   record Failed(KafkaCallException cause) implements Outcome {}
 
-  /** A whole turn was not enough. */
+  /** The scan did not reach the end of the changelog within the turn's time limit. */
   record Unfinished(long position, boolean hasAdvanced, boolean isThrottled) implements Outcome {}
 
-  /** The content does not fit; its size is an estimate. */
+  /** The content does not fit in memory; {@code neededBytes} is an estimate. */
   record TooLarge(long neededBytes) implements Outcome {}
 
   ChangelogScan(Request request) {
     this.request = request;
   }
 
-  /** The memory that it uses. Only the turn may call this while it runs. */
+  /**
+   * The memory that the scan uses. While a turn is running, only that turn is allowed to call this
+   * method.
+   */
   long bytes() {
     return latest == null ? 0 : latest.bytes();
   }
@@ -164,7 +171,7 @@ final class ChangelogScan {
   /**
    * Accepts a read that reached the verified log end. Otherwise, the next turn starts over.
    *
-   * @param verified null if it is unknown
+   * @param verified the verified log end, or null if unknown
    */
   Outcome verify(Finished read, LogEnd verified) {
     if (verified != null) {
@@ -178,7 +185,7 @@ final class ChangelogScan {
     return new Unverified(read.tail().end());
   }
 
-  /** Takes the next record. Returns false if the content cannot fit. */
+  /** Adds the next record. Returns false if the content cannot fit in memory. */
   boolean add(ChangelogReader.Entry entry) {
     position = entry.offset() + 1;
     inputTag = entry.inputTag();

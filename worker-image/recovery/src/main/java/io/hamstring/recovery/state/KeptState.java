@@ -5,11 +5,11 @@ import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.StateCheckpoint;
 
 /**
- * The committed state of a partition that was taken away. The worker continues with it if it gets
- * the partition back at the same offset.
+ * The committed state of a partition that is no longer assigned. The worker reuses the state if it
+ * gets the partition back at the same offset.
  *
  * @param changelog the tail of the changelog that has exactly this content, or null
- * @param since monotonic time
+ * @param since when the partition was lost, on the monotonic clock
  */
 record KeptState(Object state, String topicId, long offset, ChangelogTail changelog, long since) {
 

@@ -4,9 +4,9 @@ import io.hamstring.stage.StateSnapshot;
 
 /**
  * Collects the last value of each key of a changelog within a limited memory. A store may once have
- * been much larger than it is at the end. So when the memory is full, a pass continues with fewer
- * keys, and the changelog is read again for the others. After a pass, expired entries make room as
- * in a running store.
+ * been much larger than it is at the end. When memory runs out, the pass therefore continues with
+ * fewer keys, and the changelog is reread for the others. After each pass, expired entries are
+ * dropped to free memory, as in a running store.
  */
 final class LatestChanges {
 
@@ -29,11 +29,11 @@ final class LatestChanges {
   private int endBucket = BUCKETS;
 
   /**
-   * The memory of a restore.
+   * The memory limits of a restore.
    *
-   * @param bytes for the content at the end
-   * @param spareBytes more memory for the time before
-   * @param dropsExpired whether expired entries may make room
+   * @param bytes the limit for the final content
+   * @param spareBytes additional memory that can be used temporarily
+   * @param dropsExpired whether expired entries can be dropped to free memory
    */
   record Room(long bytes, long spareBytes, boolean dropsExpired) {}
 
@@ -41,12 +41,12 @@ final class LatestChanges {
     byKey = new ChangeTable(hashSeed);
   }
 
-  /** Sets the memory. It can change while the changelog is read. */
+  /** Sets the memory limits, which can change while the changelog is being read. */
   void limitTo(Room present) {
     room = present;
   }
 
-  /** Takes the next record of a pass. Returns false if the content cannot fit. */
+  /** Adds the next record of a pass. Returns false if the content cannot fit in memory. */
   boolean add(StateSnapshot.Change change) {
     if (isInPass(change.key())) {
       bytes += size(change) - size(byKey.apply(change));
@@ -74,7 +74,7 @@ final class LatestChanges {
     return bucket >= firstBucket && bucket < endBucket;
   }
 
-  /** Ends a pass. Returns whether it has left out keys that may fit. */
+  /** Ends a pass. Returns whether it skipped keys that may fit in another pass. */
   boolean needsAnotherPass() {
     if (isFull()) {
       return false;
@@ -97,12 +97,12 @@ final class LatestChanges {
     return bytes <= room.bytes;
   }
 
-  /** The memory that it uses now. */
+  /** The memory currently in use. */
   long bytes() {
     return bytes;
   }
 
-  /** The size of all keys' entries, if those that were left out are like the others. */
+  /** The estimated size of all entries, extrapolated from the buckets read so far. */
   long estimatedBytes() {
     return bytes * BUCKETS / endBucket;
   }
@@ -112,8 +112,9 @@ final class LatestChanges {
   }
 
   /**
-   * The multiplication spreads keys that differ only in their last bytes. The first pass has the
-   * store's own entries, whose keys have one byte, because they say what has expired.
+   * Assigns a key to a bucket. The multiplication spreads keys that differ only in their last
+   * bytes. The store's internal one-byte keys are read in the first pass, because they determine
+   * which entries have expired.
    */
   private static int bucketOf(byte[] key) {
     int hash = 0;

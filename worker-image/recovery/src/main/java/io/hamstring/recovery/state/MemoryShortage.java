@@ -4,17 +4,20 @@ import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.StateSnapshot;
 
 /**
- * Memory that the stores of a worker should free by giving up expired entries.
+ * The memory that a worker's stores should free by removing expired entries.
  *
- * @param bytes not positive if there is enough
- * @param isUrgent whether a partition waits for it
+ * @param bytes zero or negative if there is enough memory
+ * @param isUrgent whether a partition is blocked waiting for the memory
  */
 record MemoryShortage(long bytes, boolean isUrgent) {
 
-  /** This part of the budget stays free if expired entries can make room, so that nothing waits. */
+  /**
+   * Expired entries are removed early to keep the budget divided by this value free, so that
+   * partitions do not block.
+   */
   private static final int RESERVE_PART = 16;
 
-  /** The tombstones of one step must fit into one transaction. */
+  /** The maximum bytes freed per step, so that the step's tombstones fit in one transaction. */
   private static final long BYTES_PER_STEP = 1 << 20;
 
   /**
@@ -29,7 +32,9 @@ record MemoryShortage(long bytes, boolean isUrgent) {
     return bytes > 0;
   }
 
-  /** A store with fewer expired entries, or the same one. */
+  /**
+   * Returns the store with expired entries removed, or the same store if there is nothing to free.
+   */
   StateSnapshot shrink(StateSnapshot store) {
     return exists() ? store.withoutExpired(Math.min(bytes, BYTES_PER_STEP), isUrgent) : store;
   }

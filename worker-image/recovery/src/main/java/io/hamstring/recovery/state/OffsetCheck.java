@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Asks whether Kafka still has the offset of a store whose changelog was truncated. If the offset
- * went back too, Kafka's state is the right one, and the worker has to start from there. Used by
- * the loop thread only.
+ * Checks whether Kafka still has the committed offset of a store whose changelog was truncated. If
+ * the offset was rolled back too, the state in Kafka is consistent, and the worker must restart
+ * from there. Used by the loop thread only.
  */
 final class OffsetCheck {
 
@@ -25,10 +25,10 @@ final class OffsetCheck {
   private final PartitionState partition;
   private final LoopContext context;
 
-  /** The tail that the changelog was seen to lack; null while there is nothing to ask. */
+  /** The expected tail of the changelog that appears truncated; null while no check is pending. */
   private ChangelogTail truncated;
 
-  /** The committed offset of the store at that time. */
+  /** The store's committed offset when the check was requested. */
   private Position own;
 
   private boolean isDue;
@@ -40,7 +40,10 @@ final class OffsetCheck {
     this.context = context;
   }
 
-  /** Asks once. Without an answer, the next check of the changelog finds the truncation again. */
+  /**
+   * Requests a single check. If it gets no response, the next changelog check detects the
+   * truncation again.
+   */
   void request() {
     truncated = partition.checkpoint.tail().orElse(null);
     own = partition.offset.committed();
@@ -49,7 +52,9 @@ final class OffsetCheck {
   }
 
   /**
-   * @throws KafkaCallException if the worker has to give up its partitions
+   * Continues a pending check.
+   *
+   * @throws KafkaCallException if the worker must release its partitions
    */
   void advance(ConsumerClient consumer) {
     if (truncated == null) {
@@ -80,7 +85,10 @@ final class OffsetCheck {
         });
   }
 
-  /** The old offset of a former coordinator would make the worker discard the only full store. */
+  /**
+   * Confirms the offset with the member's own coordinator. A stale offset from a former coordinator
+   * would make the worker discard the only complete store.
+   */
   private void compareWithCoordinator(ConsumerClient consumer) {
     var inKafka = answer.committed().get(partition.partition);
     var response = consumer.committedOffsets(Set.of(partition.partition));

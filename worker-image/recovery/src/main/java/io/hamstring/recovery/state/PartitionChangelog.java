@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Connects a partition's store with its changelog: it has the changelog read, notices when it was
- * deleted, truncated or forbidden, and has it written again. Used by the loop thread only.
+ * Connects a partition's store to its changelog. It schedules reads, detects a deleted, truncated
+ * or unauthorized changelog, and triggers a rewrite. Used by the loop thread only.
  *
- * <p>It is written again from memory only while the worker holds the state of exactly the committed
- * offset, and in parts, which also works under a quota. Tombstones that a restore leaves are
- * written before the first batch, and each part commits its own checksum.
+ * <p>The changelog is rewritten from memory only while the worker holds the state at exactly the
+ * committed offset. The rewrite proceeds in parts, so it also works under a quota. Tombstones left
+ * over from a restore are written before the first batch, and each part commits its own checksum.
  */
 final class PartitionChangelog {
 
@@ -31,7 +31,10 @@ final class PartitionChangelog {
   private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(250);
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(5);
 
-  /** An operator learns from the worker's report that it has to create the topic. */
+  /**
+   * How long a missing changelog is not logged, because the operator creates the topic only after
+   * seeing the worker's report.
+   */
   private static final Duration CREATION_TIME = Duration.ofSeconds(20);
 
   private final PartitionState partition;
@@ -46,13 +49,13 @@ final class PartitionChangelog {
 
   private final long assignedAt;
 
-  /** Null until the topic was checked. */
+  /** The result of the latest topic check; null before the first. */
   private ChangelogReader.Topic checked;
 
   /** A read that is not finished, or null. */
   private ChangelogScan scan;
 
-  /** Its memory at the end of its last turn. */
+  /** The memory used by {@link #scan} at the end of its last turn. */
   private long scanBytes;
 
   private boolean readsAlone;
@@ -90,7 +93,10 @@ final class PartitionChangelog {
     blockForRewrite();
   }
 
-  /** Logs a truncation once. The read begins at once, because nothing is written until it ends. */
+  /**
+   * Logs a truncation once, and schedules an immediate read, because nothing is written until the
+   * read completes.
+   */
   void noteTruncation(long now) {
     if (checkpoint.isTruncated() && !wasTruncated) {
       nextRequestAt = now;
@@ -113,7 +119,8 @@ final class PartitionChangelog {
   }
 
   boolean isDue(long now) {
-    // The content that is read must not change afterwards.
+    // Do not start a read while a transaction is writing, because the content would be outdated
+    // afterwards.
     boolean isChanging = checkpoint.logged().isEmpty() && checkpoint.isWriting();
     return !partition.isNew() && now - nextRequestAt >= 0 && !isChanging;
   }
@@ -122,9 +129,9 @@ final class PartitionChangelog {
     return nextRequestAt;
   }
 
-  /** The read that was begun earlier, or a new one. */
+  /** The scan in progress, or a new one. */
   ChangelogScan scan() {
-    // Only the mark proves that no other owner has written to the changelog meanwhile.
+    // Only the state mark proves that no other owner has written to the changelog in the meantime.
     var unchanged = checkpoint.foundState().mark().flatMap(mark -> restorer.kept());
     var known = checkpoint.tail().or(() -> unchanged.map(KeptState::changelog));
     var request =
@@ -152,7 +159,7 @@ final class PartitionChangelog {
     return packed + scanBytes;
   }
 
-  /** Whether it shares no turn with other partitions, until it has been read. */
+  /** Whether the changelog must be read in restore turns of its own until the read completes. */
   boolean readsAlone() {
     return readsAlone;
   }
@@ -181,7 +188,10 @@ final class PartitionChangelog {
     }
   }
 
-  /** A kept store is known to belong to the offset that Kafka has now. */
+  /**
+   * Handles a truncated changelog. A store kept from an earlier assignment already matches Kafka's
+   * current offset, so only a running store requires an offset check.
+   */
   private void truncated(long now) {
     endScan();
     if (restorer.needsSource()) {
@@ -199,7 +209,10 @@ final class PartitionChangelog {
     scanBytes = 0;
   }
 
-  /** A read that advances keeps its turn, because a quota delays all partitions alike. */
+  /**
+   * Reports a read that did not finish in its turn. A read that is making progress continues
+   * without backoff, because a quota delays all partitions alike.
+   */
   private void unfinished(ChangelogScan.Unfinished turn, long now) {
     if (turn.isThrottled()) {
       waitsForRead(
@@ -285,7 +298,7 @@ final class PartitionChangelog {
     retryDelay = Collections.min(List.of(retryDelay.multipliedBy(2), MAX_RETRY_DELAY));
   }
 
-  /** Nothing proves that the state is gone. */
+  /** Handles an incomplete read by waiting, because nothing proves that the state is lost. */
   private void waitsForRead(WaitCause cause, String detail) {
     stopsPartition |= restorer.needsSource();
     if (restorer.needsSource() || checkpoint.isTruncated() || checkpoint.awaitsRewrite()) {
@@ -324,17 +337,20 @@ final class PartitionChangelog {
     reporter.log(partition, problem);
   }
 
-  /** The size of the largest record that the changelog takes, as far as it is known. */
+  /** The maximum record size of the changelog, or {@code Integer.MAX_VALUE} if unknown. */
   int maxRecordBytes() {
     return checked == null ? Integer.MAX_VALUE : checked.maxRecordBytes();
   }
 
-  /** How the topic's settings can damage the state. */
+  /** How the topic's configuration can corrupt the state, if at all. */
   Optional<String> settingsProblem() {
     return Optional.ofNullable(checked).map(ChangelogReader.Topic::settingsProblem);
   }
 
-  /** What is wrong with the changelog. A rejection lasts until a write has succeeded. */
+  /**
+   * The changelog's current problem, if any. A rejected write is reported until a later write
+   * succeeds.
+   */
   Optional<PartitionWait> problem() {
     if (rejectedAfterWrites >= 0
         && checkpoint.committedWrites() > rejectedAfterWrites

@@ -9,19 +9,25 @@ import io.hamstring.stage.StateSnapshot;
 import java.util.Optional;
 
 /**
- * Gives an assigned partition its state, from the best source: what this worker has kept, the
- * changelog, or the look-back. Used by the loop thread only.
+ * Restores an assigned partition's state from the best available source: the state kept from an
+ * earlier assignment, the changelog, or the look-back. Used by the loop thread only.
  *
- * <p>A store starts empty only with proof: the offset's mark is that of an empty store; the offset
- * is 0, unless the input was recreated and its state is to be kept; the changelog is empty and no
- * mark names state; a look-back refills it; or a rewind or a decision says so.
+ * <p>A store starts empty only in these cases:
+ *
+ * <ul>
+ *   <li>The committed checksum is that of an empty store.
+ *   <li>The offset is 0, unless the input topic was recreated and its state is to be kept.
+ *   <li>The changelog is empty, and the offset metadata refers to no state.
+ *   <li>A look-back refills the store.
+ *   <li>A rewind or a user's decision discards the state.
+ * </ul>
  */
 final class PartitionRestorer {
 
   private final PartitionState partition;
   private final int lookBack;
 
-  /** What the library's user has decided for all mismatches, or null. */
+  /** The decision that a library user has configured for all state mismatches, or null. */
   private final StateDecision onMismatch;
 
   private final StateReporter reporter;
@@ -63,7 +69,7 @@ final class PartitionRestorer {
     return Optional.ofNullable(kept);
   }
 
-  /** The changelog no longer has the kept state. */
+  /** Records that the changelog no longer contains the state kept from the previous assignment. */
   void changelogTruncated() {
     kept = kept().map(KeptState::withoutChangelog).orElse(null);
   }
@@ -81,7 +87,10 @@ final class PartitionRestorer {
             || decision() == StateDecision.KEEP);
   }
 
-  /** Lets the next owner see that there was no offset, if the state may have to be kept then. */
+  /**
+   * If mismatched state is to be kept, preserves for the next owner the fact that there was no
+   * committed offset.
+   */
   void beforeRead() {
     if (onMismatch == StateDecision.KEEP && partition.checkpoint.foundState().offset() < 0) {
       partition.doubtState();
@@ -94,12 +103,13 @@ final class PartitionRestorer {
   }
 
   /**
-   * Restores a store. If it differs from the changelog, the worker then overwrites the changelog.
-   * So each source needs a proof or a person's decision.
+   * Restores a store. The worker overwrites the changelog if it differs from the restored store, so
+   * each source requires proof or a user's decision.
    *
    * @param logged the content of the changelog; empty if that cannot be used
-   * @param inputTag names the input topic that the changelog was last written for; null if unknown
-   * @return why a person has to decide; nothing is restored then
+   * @param inputTag identifies the input topic that the changelog was last written for; null if
+   *     unknown
+   * @return the mismatch that a user must resolve, in which case nothing is restored
    */
   Optional<StateMismatch> restore(StateSnapshot logged, byte[] inputTag) {
     var found = partition.checkpoint.foundState();
@@ -176,7 +186,7 @@ final class PartitionRestorer {
     partition.stateRestored(state);
   }
 
-  /** Continues the look-back, and counts what has happened to the state. */
+  /** Continues the look-back, and updates the state metrics. */
   void advance(ConsumerClient consumer) {
     if (needsLookBack && search == null) {
       search = new LookBackSearch(partition, lookBack, consumer);

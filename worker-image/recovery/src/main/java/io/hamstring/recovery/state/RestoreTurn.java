@@ -14,16 +14,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks and reads changelogs with shared requests, for a few seconds at most. Turns run on the
- * thread for restores, one at a time.
+ * One round of checking and reading changelogs with shared requests, lasting a few seconds at most.
+ * Turns run on the restore thread, one at a time.
  *
- * <p>The scans share the free memory. If it is not enough, those that are unfinished begin again,
- * one after another, so that as many stores as possible are restored.
+ * <p>The scans share the free memory. If it is not enough, the unfinished scans restart one at a
+ * time, so that as many stores as possible are restored.
  */
 final class RestoreTurn {
 
   /**
-   * A single scan may use this part of the budget in addition, for entries that it deletes again.
+   * A single scan can exceed the budget by the budget divided by this value, for entries that later
+   * tombstones delete.
    */
   private static final int SPARE_PART = 8;
 
@@ -38,9 +39,9 @@ final class RestoreTurn {
   private volatile boolean othersWait;
 
   /**
-   * @param budget the worker's memory for state
-   * @param usedByWorker how much of it is in use, also by these scans
-   * @param dropsExpired whether expired entries may make room
+   * @param budget the worker's state memory limit
+   * @param usedByWorker the state memory in use, including these scans
+   * @param dropsExpired whether expired entries can be dropped to free memory
    */
   RestoreTurn(List<ChangelogScan> due, long budget, long usedByWorker, boolean dropsExpired) {
     due.forEach(scan -> scans.put(scan.request.changelog(), scan));
@@ -49,12 +50,15 @@ final class RestoreTurn {
     this.dropsExpired = dropsExpired;
   }
 
-  /** The memory for all its scans. */
+  /** The memory available to all scans of this turn. */
   long freeBytes() {
     return freeBytes;
   }
 
-  /** Ends the turn soon, so that more partitions can join the next one. For any thread. */
+  /**
+   * Ends the turn early, so that more partitions can join the next one. Safe to call from any
+   * thread.
+   */
   void giveWay() {
     othersWait = true;
   }
@@ -65,7 +69,7 @@ final class RestoreTurn {
     findTruncations(reader);
     usedBytes = bytesOfScans();
     if (outcomes.values().stream().anyMatch(ChangelogScan.Finished.class::isInstance)) {
-      // Partitions whose state was kept wait for no read.
+      // Postpone the reads, so that partitions whose state is already known do not wait for them.
       endReads(new ChangelogScan.Postponed());
     } else if (!cursors.isEmpty()) {
       read(reader);
@@ -91,7 +95,10 @@ final class RestoreTurn {
     }
   }
 
-  /** A leader that does not answer proves nothing. The next write or check asks again. */
+  /**
+   * Checks whether the known changelogs were truncated. A leader that does not respond proves
+   * nothing, and the next write or check tries again.
+   */
   private void findTruncations(ChangelogReader reader) {
     var known = new TreeSet<>(outcomes.keySet());
     known.removeIf(changelog -> !(outcomes.get(changelog) instanceof ChangelogScan.Finished));
@@ -118,7 +125,10 @@ final class RestoreTurn {
     return end.offset() < scans.get(changelog).knownEnd;
   }
 
-  /** A read that stopped at a stale leader's log end would look like a state mismatch. */
+  /**
+   * Verifies the log ends of reads that may be incomplete, because a read that stopped at a stale
+   * leader's log end would look like a state mismatch.
+   */
   private void verifyReads(ChangelogReader reader) {
     var suspects = new TreeMap<Partition, ChangelogScan.Finished>();
     for (var changelog : cursors.keySet()) {
@@ -144,7 +154,8 @@ final class RestoreTurn {
           (changelog, result) ->
               outcomes.put(changelog, outcomeOf(changelog, result, hasAnyAdvanced)));
     } catch (KafkaCallException failure) {
-      // It may be the fault of one partition, such as a corrupt batch.
+      // A single partition may be the cause, for example through a corrupt batch, so retry the
+      // scans separately.
       endReads(
           cursors.size() > 1 ? new ChangelogScan.Separated() : new ChangelogScan.Failed(failure));
     }
@@ -183,7 +194,7 @@ final class RestoreTurn {
     }
     boolean hasAdvanced = hasAdvanced(changelog, progress);
     boolean isThrottled = progress.stop() == Stop.THROTTLED;
-    // A partition that got nothing may only have found no room in the responses.
+    // A partition that received no records may merely have been crowded out of the fetch responses.
     boolean isCauseKnown =
         isThrottled || (progress.stop() == Stop.TIME_OVER && (hasAdvanced || !hasAnyAdvanced));
     return scans

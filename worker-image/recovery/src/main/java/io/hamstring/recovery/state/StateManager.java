@@ -33,10 +33,13 @@ import java.util.function.Consumer;
  */
 public final class StateManager {
 
-  /** How long a member of the group keeps the state of a partition that another one has. */
+  /** How long a worker with other partitions keeps the state of a partition that it has lost. */
   private static final Duration KEEP_TIME = Duration.ofMinutes(2);
 
-  /** The size of a changelog is only estimated, and entries of a full store may have expired. */
+  /**
+   * The delay before retrying without more free memory. A retry can succeed because a changelog's
+   * size is only estimated, and entries in a full store may have expired.
+   */
   private static final Duration MEMORY_RETRY_DELAY = Duration.ofMinutes(1);
 
   private final WorkerSettings.Stage stage;
@@ -57,7 +60,7 @@ public final class StateManager {
   private final Map<Partition, KeptState> kept = new TreeMap<>();
   private long knownEpoch;
 
-  /** The turn that is running, or null. */
+  /** The running restore turn, or null. */
   private RestoreTurn turn;
 
   private boolean isTurnShared;
@@ -84,7 +87,10 @@ public final class StateManager {
     }
   }
 
-  /** Built-in stages are made for several inputs and added partitions. */
+  /**
+   * Whether a custom stage has a store. Built-in stages require no warnings, because they support
+   * multiple inputs and added partitions.
+   */
   private boolean hasStoreOfUser() {
     return reader != null && stage.type() == StageType.CUSTOM;
   }
@@ -95,7 +101,9 @@ public final class StateManager {
     private final PartitionChangelog changelog;
     private PartitionWait memoryWait;
 
-    /** The free memory with which it is tried again; 0 if it does not wait. */
+    /**
+     * The free memory required before the partition is retried; 0 if it is not waiting for memory.
+     */
     private long neededBytes;
 
     private long waitsSince;
@@ -140,7 +148,7 @@ public final class StateManager {
     }
   }
 
-  /** Notes which partitions came and went. Must be called after each poll. */
+  /** Tracks newly assigned and lost partitions. Must be called after each poll. */
   public void followAssignment() {
     if (knownEpoch == partitions.latestEpoch()) {
       return;
@@ -196,7 +204,8 @@ public final class StateManager {
       } else if (one.memoryWait != null
           && one.partition.hasState()
           && now - one.lastBlockedAt > MEMORY_RETRY_DELAY.toNanos()) {
-        // The autoscaler acts on the age of a wait, so the next one must not continue this one.
+        // Reset the wait, because the autoscaler acts on its age and a later wait must start from
+        // zero.
         one.memoryWait = null;
       }
     }
@@ -206,7 +215,9 @@ public final class StateManager {
     }
   }
 
-  /** Gives up the state of other workers' partitions first, and then expired entries. */
+  /**
+   * Frees memory by dropping the state of unassigned partitions first, and then expired entries.
+   */
   private void freeMemory() {
     if (!shortage().exists()) {
       return;
@@ -226,7 +237,10 @@ public final class StateManager {
     return MemoryShortage.of(limit, usedBytes(), awaited);
   }
 
-  /** The partition that has waited longest is next, with all that can share its turn. */
+  /**
+   * Starts the next restore turn with the longest-waiting partition and all others that can share
+   * the turn.
+   */
   private void continueReading(long now) {
     var due = assigned.values().stream().filter(one -> one.mayRead(now)).toList();
     if (turn == null && !due.isEmpty()) {
@@ -304,7 +318,10 @@ public final class StateManager {
     return partition.checkpoint.latestState();
   }
 
-  /** Stops a partition whose store has no room for a single record, until more memory is free. */
+  /**
+   * Retries with single records after a store reached its memory limit. If a single record does not
+   * fit, blocks the partition until more memory is free.
+   */
   public void limitReached(PartitionState partition, int batchSize) {
     if (batchSize > 1) {
       partition.passSingly();
@@ -320,7 +337,7 @@ public final class StateManager {
       kept.clear();
       return;
     }
-    // Each attempt repeats the stage's calls, so a few more free bytes are not enough.
+    // Require substantially more free memory, because each attempt repeats the stage's calls.
     one.neededBytes = Math.max(estimate, tooFewBytes + Math.max(1, limit / 64));
     var detail =
         "the state exceeds this worker's limit of %d MiB (%d%% of its heap), so the worker requires more memory"
@@ -342,7 +359,7 @@ public final class StateManager {
     return one.changelog.stopsPartition();
   }
 
-  /** The memory of all stores, including those that are only kept. */
+  /** The memory used by all stores, including those kept for unassigned partitions. */
   public long usedBytes() {
     if (reader == null) {
       return 0;

@@ -5,14 +5,16 @@ import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.stage.StateSnapshot;
 
 /**
- * A changelog that is not known to have the state of the offset at which its partition continues.
+ * A changelog that is not known to contain the state at the offset where its partition resumes.
  *
- * @param offset where the partition continues
+ * @param offset where the partition resumes
  * @param logged the content of the changelog
  */
 record StateMismatch(long offset, FoundState found, StateSnapshot logged) {
 
-  /** Whether an empty store is right, or nothing was stored that it could replace. */
+  /**
+   * Whether starting with an empty store is safe, because the offset is 0 or no state was stored.
+   */
   boolean isHarmless() {
     var mark = found.anyMark();
     boolean wasEmpty = mark == null || StateCheckpoint.matches(mark, StateSnapshot.EMPTY);
@@ -36,7 +38,7 @@ record StateMismatch(long offset, FoundState found, StateSnapshot logged) {
         + " store committed it";
   }
 
-  /** The cause, and both ways out with their risks. */
+  /** Describes the cause, and the keep and discard options with their risks. */
   String describe(String changelog) {
     return ("%s. The partition waits at offset %d and leaves the %d keys of %s as they"
             + " are; find the cause first. Continuing with keepState in spec.replays or"

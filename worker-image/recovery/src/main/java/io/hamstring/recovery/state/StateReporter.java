@@ -53,7 +53,7 @@ final class StateReporter {
     }
   }
 
-  /** Counts records that were older than an entry that their store had removed. */
+  /** Counts records that were older than an expired entry that their store had already removed. */
   void countTooLate(Partition partition, long records) {
     if (records == 0) {
       return;
@@ -95,7 +95,7 @@ final class StateReporter {
             .formatted(partition.topic()));
   }
 
-  /** Reports what is wrong with the settings of the changelogs, or that it is over. */
+  /** Sets or clears the warning about the changelog topics' configuration. */
   void changelogSettings(Optional<String> problem) {
     problem.ifPresentOrElse(
         detail -> warn(Kind.CHANGELOG_SETTINGS, detail),
@@ -146,7 +146,7 @@ final class StateReporter {
     events.accept(new WorkerEvent.StateLost(lastLoss));
   }
 
-  /** Describes a problem that continues {@code previous}, which may be null. */
+  /** Creates a wait that keeps the start time of {@code previous}, which may be null. */
   PartitionWait waiting(
       PartitionState partition, WaitCause cause, String detail, PartitionWait previous) {
     var since = previous == null ? context.now() : previous.since();

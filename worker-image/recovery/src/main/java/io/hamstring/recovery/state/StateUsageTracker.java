@@ -21,7 +21,10 @@ final class StateUsageTracker {
     this.warns = warns;
   }
 
-  /** The warning clears only when all stores are restored, so it outlasts a rejoin. */
+  /**
+   * Measures the usage. The warning clears only when all stores are restored, so it persists across
+   * a rejoin.
+   */
   StateUsage update(Collection<PartitionState> assigned, long awaitedBytes) {
     var stores = new ArrayList<StateUsage.Store>();
     for (var one : assigned) {
