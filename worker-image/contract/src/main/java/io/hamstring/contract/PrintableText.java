@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Makes a text of unknown origin safe for a terminal or a message. The result is one line, and has
- * no escape sequences and no characters that are invisible or change the direction of writing.
+ * Makes untrusted text safe to print in a terminal or a message. The result is a single line
+ * without escape sequences, invisible characters or characters that change the text direction.
  */
 public final class PrintableText {
 
   private PrintableText() {}
 
-  /** Writes such characters as escapes, as in {@code \x1b}. A second call changes nothing. */
+  /** Replaces unprintable characters with escapes such as {@code \x1b}. Idempotent. */
   public static String of(String text) {
     if (text.codePoints().allMatch(PrintableText::isPrintable)) {
       return text;
@@ -22,7 +22,7 @@ public final class PrintableText {
     return printable.toString();
   }
 
-  /** The same for a message of several lines, which keeps its line feeds. */
+  /** Like {@link #of}, but preserves the line breaks of a multi-line message. */
   public static String ofLines(String text) {
     return text.lines().map(PrintableText::of).collect(Collectors.joining("\n"));
   }

@@ -3,23 +3,26 @@ package io.hamstring.contract;
 import java.util.Optional;
 
 /**
- * An exception that stands for a failure in another process, such as a sidecar. Its Java class and
- * frames say nothing about that failure, so a dead letter has these values instead.
+ * An exception that represents a failure in another process, such as a sidecar. Its Java class and
+ * stack trace say nothing about that failure, so dead letters use these values instead.
  */
 public interface RemoteFailure {
 
-  /** The type of the original exception, such as {@code KeyError}, or else what has happened. */
+  /**
+   * The type of the original exception, such as {@code KeyError}, or else a description of the
+   * failure.
+   */
   String remoteType();
 
-  /** The stack trace as the other process has formatted it, short enough for a header. */
+  /** The stack trace as formatted by the other process, short enough for a record header. */
   Optional<String> remoteStackTrace();
 
-  /** The file and line of the user's code at which it has failed. */
+  /** The file and line at which the user's code failed. */
   default Optional<String> remoteLocation() {
     return Optional.empty();
   }
 
-  /** The HTTP status with which a service has answered the other process. */
+  /** The HTTP status that a service returned to the other process. */
   default Optional<Integer> serviceStatus() {
     return Optional.empty();
   }

@@ -7,16 +7,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Settings of a changelog topic: those that the operator and the library ask for, and their check
- * of an existing one.
+ * The configuration of a changelog topic. The operator and the library use it to create changelogs
+ * and to validate existing ones.
  *
- * @param values by name; a missing one is the brokers' default, or unknown
+ * @param values the topic configs by name; a missing config has the broker default, or is unknown
  */
 public record ChangelogSettings(Map<String, String> values) {
 
   public static final String TOMBSTONE_RETENTION = "delete.retention.ms";
 
-  /** A replica that is away for longer misses tombstones, and brings deleted keys back. */
+  /**
+   * The tombstone retention in milliseconds. A replica that is offline for longer misses
+   * tombstones, so deleted keys can reappear.
+   */
   public static final String ONE_DAY = Long.toString(Duration.ofDays(1).toMillis());
 
   private static final String POLICY = "cleanup.policy";
@@ -24,10 +27,13 @@ public record ChangelogSettings(Map<String, String> values) {
   private static final String SEGMENT_TIME = "segment.ms";
   private static final String DIRTY_RATIO = "min.cleanable.dirty.ratio";
 
-  /** What earlier releases have given their changelogs. */
+  /** The {@code delete.retention.ms} with which earlier releases created changelogs. */
   private static final String FORMER_TOMBSTONE_RETENTION = "900000";
 
-  /** The newest segment is never compacted, so small ones leave a restore less to read. */
+  /**
+   * The preferred configuration. The active segment is never compacted, so small segments reduce
+   * the data that a restore reads.
+   */
   public static final ChangelogSettings PREFERRED =
       new ChangelogSettings(
           Map.of(
@@ -42,8 +48,8 @@ public record ChangelogSettings(Map<String, String> values) {
   }
 
   /**
-   * What to ask for, until the brokers accept it. Providers set minimums, such as segments of 50
-   * MiB, or forbid single settings.
+   * The configurations to try, in order, until the brokers accept one. Managed Kafka services
+   * enforce minimums, such as 50 MiB segments, or forbid individual configs.
    */
   public static List<ChangelogSettings> attempts() {
     var largerSegments = PREFERRED.with(SEGMENT_BYTES, Integer.toString(50 << 20));
@@ -71,7 +77,7 @@ public record ChangelogSettings(Map<String, String> values) {
     return new ChangelogSettings(rest);
   }
 
-  /** For the warning about a topic that was created with these instead of the preferred ones. */
+  /** The warning for a topic that was created with these settings instead of {@link #PREFERRED}. */
   public String describeFallback() {
     var differences =
         PREFERRED.values.keySet().stream()
@@ -87,22 +93,25 @@ public record ChangelogSettings(Map<String, String> values) {
         .formatted(String.join(", ", differences));
   }
 
-  /** Whether tombstones are kept as briefly as earlier releases have asked for. */
+  /** Whether {@code delete.retention.ms} still has the short value that earlier releases set. */
   public boolean hasFormerTombstoneRetention() {
     return FORMER_TOMBSTONE_RETENTION.equals(values.get(TOMBSTONE_RETENTION));
   }
 
-  /** These settings after the retention of tombstones was raised. */
+  /** Returns a copy with {@code delete.retention.ms} set to one day. */
   public ChangelogSettings withRaisedTombstoneRetention() {
     return with(TOMBSTONE_RETENTION, ONE_DAY);
   }
 
-  /** Whether Kafka is known to delete old records of the topic, or not to compact it. */
+  /** Whether {@code cleanup.policy} is known to be anything other than {@code compact}. */
   public boolean isNotOnlyCompacted() {
     return !values.getOrDefault(POLICY, "compact").equals("compact");
   }
 
-  /** How these settings can damage the state in a topic, and the remedy. */
+  /**
+   * Describes how these settings can corrupt the state in a topic, with the remedy; empty if they
+   * are safe.
+   */
   public Optional<String> problemOf(String topic) {
     if (isNotOnlyCompacted()) {
       return Optional.of(
@@ -117,7 +126,7 @@ public record ChangelogSettings(Map<String, String> values) {
                     .formatted(topic, millis, TOMBSTONE_RETENTION, ONE_DAY));
   }
 
-  /** Empty if the setting is unknown. */
+  /** The numeric value of a config, or empty if it is unknown. */
   public Optional<Long> number(String name) {
     return Optional.ofNullable(values.get(name))
         .filter(text -> text.matches("\\d{1,18}"))

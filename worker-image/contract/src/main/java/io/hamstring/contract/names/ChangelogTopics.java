@@ -16,8 +16,8 @@ public final class ChangelogTopics {
   private ChangelogTopics() {}
 
   /**
-   * Returns {@code <group>-changelog-<input>}. If that is no valid topic name, or could also belong
-   * to another group, it is made valid and gets a hash at its end.
+   * Returns {@code <group>-changelog-<input>}. If that is not a valid topic name, or could also
+   * belong to another group, it is sanitized and a hash is appended.
    */
   public static String name(String group, String input) {
     var name = group + SEPARATOR + input;

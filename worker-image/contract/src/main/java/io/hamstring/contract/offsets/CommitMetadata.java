@@ -1,13 +1,13 @@
 package io.hamstring.contract.offsets;
 
 /**
- * What the metadata of a committed offset says about its origin. Kafka's tools erase it when they
- * reset an offset, and MirrorMaker copies it.
+ * The origin of a committed offset, according to its metadata. Kafka's tools erase the metadata
+ * when they reset an offset, and MirrorMaker copies it.
  *
- * @param clusterId of the cluster in which a worker has committed the offset, or empty
- * @param topicId of the topic in which it has done so, or empty
+ * @param clusterId the ID of the cluster in which a worker committed the offset, or empty
+ * @param topicId the ID of the topic for which a worker committed the offset, or empty
  * @param request the ID of the latest request in {@code spec.replays}, or empty
- * @param rewind the number of the latest request that has moved the partition back, or 0
+ * @param rewind the number of the partition's latest rewind, or 0
  */
 public record CommitMetadata(
     String clusterId,
@@ -19,7 +19,7 @@ public record CommitMetadata(
 
   public static final CommitMetadata NONE = new CommitMetadata("", "", "", 0, false, false);
 
-  /** Text of other programs is ignored. */
+  /** Parses offset metadata, ignoring any text written by other applications. */
   public static CommitMetadata parse(String metadata) {
     var fields = MetadataFields.parse(metadata);
     return new CommitMetadata(
@@ -31,7 +31,7 @@ public record CommitMetadata(
         fields.has(MetadataKey.REPLAY_LIMITS));
   }
 
-  /** Whether a worker has written it. A request keeps what shows that. */
+  /** Whether a worker wrote the metadata. Replay requests preserve the IDs that indicate this. */
   public boolean isOfWorker() {
     return !clusterId.isEmpty() || !topicId.isEmpty();
   }

@@ -4,9 +4,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The part of an offset's metadata that says where a restore can begin: no key of the store has its
- * last record before this offset of the changelog. Later writes and compaction keep that true.
- * Earlier releases ignore the mark, and drop it with their first commit.
+ * The part of the offset metadata that tells a restore where to start reading the changelog. The
+ * latest record of every key in the store is at or after this changelog offset, which remains true
+ * after later writes and compaction. Earlier releases ignore the mark, and drop it with their first
+ * commit.
  */
 public record CopyMark(String changelogId, long offset) {
 

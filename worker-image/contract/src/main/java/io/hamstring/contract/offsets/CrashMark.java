@@ -3,14 +3,14 @@ package io.hamstring.contract.offsets;
 import java.util.List;
 
 /**
- * The part of an offset's metadata from which the next owner learns of a crash.
+ * The part of the offset metadata from which a partition's next owner detects a crash.
  *
- * @param owner the process that works on the partition; empty after it has left in order
- * @param crashes how many owners in a row have ended without leaving, near this offset
- * @param failedAttempts how many of them processed nothing but the next record
- * @param isAttempting whether the owner processes nothing but this record now
- * @param recordOffset the offset of this record, or -1
- * @param triedBy the versions of the program that have tried this record
+ * @param owner the process that owns the partition; empty after a clean handover
+ * @param crashes the number of consecutive owners that exited near this offset without a handover
+ * @param failedAttempts how many of those owners were processing only the next record
+ * @param isAttempting whether the current owner is processing only that record
+ * @param recordOffset the offset of that record, or -1
+ * @param triedBy the program versions that have attempted that record
  */
 public record CrashMark(
     String owner,
@@ -22,7 +22,7 @@ public record CrashMark(
 
   public static final CrashMark NONE = new CrashMark("", 0, 0, false, -1);
 
-  /** Creates a mark that names no version. */
+  /** Creates a mark with an empty {@code triedBy} list. */
   public CrashMark(
       String owner, int crashes, int failedAttempts, boolean isAttempting, long recordOffset) {
     this(owner, crashes, failedAttempts, isAttempting, recordOffset, List.of());

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A request's decision about a partition's state, which applies only at one offset. */
+/** A replay request's decision to keep or discard a partition's state, valid only at one offset. */
 record DecisionMark(StateDecision decision, long offset) {
 
   static Optional<StateDecision> in(MetadataFields fields, long offset) {

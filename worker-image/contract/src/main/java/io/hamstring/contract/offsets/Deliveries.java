@@ -1,25 +1,31 @@
 package io.hamstring.contract.offsets;
 
 /**
- * What a stage with its own offsets has delivered of a partition, according to Kafka.
+ * The range of a partition that a stage has delivered to the database in which it stores its
+ * offsets, as recorded in Kafka.
  *
- * <p>Skips, markers and retention move the offset without a write, so the offset itself proves no
- * restore of a database.
+ * <p>Skipped records, transaction markers and retention advance the committed offset without a
+ * database write, so that offset alone cannot prove that the database was restored from a backup.
  *
- * @param first the offset at which it began, {@link #NOT_BEGUN} or {@link #UNKNOWN}
+ * @param first the offset at which delivery began, {@link #NOT_BEGUN} or {@link #UNKNOWN}
  * @param end the offset after the last delivered record, or 0
  */
 public record Deliveries(long first, long end) {
 
-  /** Also stands for the offsets of earlier releases, which have only an end. */
+  /**
+   * Delivery has not begun, or the offset was committed by an earlier release, which stored only
+   * {@code end}.
+   */
   public static final long NOT_BEGUN = -1;
 
-  /** The stage had begun before a tool removed the offset's metadata. */
+  /** Delivery began before a tool erased the offset metadata, so the first offset is unknown. */
   public static final long UNKNOWN = -2;
 
   public static final Deliveries NONE = new Deliveries(NOT_BEGUN, 0);
 
-  /** Those before {@code offset}, because a truncated log gives later offsets to new records. */
+  /**
+   * Caps the range at {@code offset}, because a truncated log reuses later offsets for new records.
+   */
   public Deliveries before(long offset) {
     return new Deliveries(Math.min(first, offset), Math.min(end, offset));
   }

@@ -4,12 +4,12 @@ import io.hamstring.contract.records.StateDecision;
 import java.util.Optional;
 
 /**
- * What the offset that a new owner finds says about the partition's state.
+ * What a partition's new owner learns about the state from the committed offset's metadata.
  *
  * @param offset the committed offset, or -1 if there is none
- * @param anyMark its mark, which is of another offset if a tool has moved it; or null
- * @param copy where the last copy in the changelog begins, or null
- * @param requested what a request has decided, or null
+ * @param anyMark the state mark, which refers to another offset if a tool moved the offset; or null
+ * @param copy where the last full copy of the store begins in the changelog, or null
+ * @param requested a replay request's decision to keep or discard the state, or null
  */
 public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDecision requested) {
 
@@ -20,7 +20,8 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   public static FoundState of(long offset, String metadata) {
     var fields = MetadataFields.parse(metadata);
     if (offset == 0 && fields.text(MetadataKey.STATE).equals(UNDECIDED)) {
-      // An owner that found no offset has committed its start, but has not restored the state.
+      // The previous owner found no offset and committed its start position, but did not restore
+      // the state.
       return new FoundState(-1, null, null, DecisionMark.in(fields, offset).orElse(null));
     }
     var ofOlderOperator =
@@ -32,14 +33,15 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
         DecisionMark.in(fields, offset).orElse(ofOlderOperator));
   }
 
-  /** The mark, if it belongs to the offset. */
+  /** The state mark, if it refers to the committed offset. */
   public Optional<StateMark> mark() {
     return Optional.ofNullable(anyMark).filter(mark -> mark.offset() == offset);
   }
 
   /**
-   * Where a restore from the changelog with this ID begins. Only the mark can prove a copy, and a
-   * discard has to delete all keys.
+   * The offset at which to start restoring from the changelog with this topic ID. Returns 0 if
+   * there is no usable copy: verifying a copy requires the state mark, and discarding the state
+   * requires all keys.
    */
   public long restoreStartIn(String changelogId) {
     boolean isUsable =
@@ -51,10 +53,11 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   }
 
   /**
-   * Adds the marks that let the next owner find the same, for commits before the state is restored.
+   * Appends the marks that were found, so that a commit made before the restore preserves them for
+   * the next owner.
    *
-   * @param isInDoubt whether the partition waits for a decision; its offset must then never look
-   *     like one that an older operator has rewound
+   * @param isInDoubt whether the partition is waiting for a keep-or-discard decision; its offset
+   *     must then never look like one that an older operator rewound
    */
   public String appendTo(String metadata, boolean isInDoubt) {
     var text = metadata;

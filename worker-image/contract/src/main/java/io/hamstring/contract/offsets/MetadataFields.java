@@ -79,7 +79,7 @@ final class MetadataFields {
         .map(Long::valueOf);
   }
 
-  /** An existing key keeps its position, and a new key is appended. */
+  /** Sets a value. An existing key keeps its position, and a new key is appended. */
   MetadataFields put(MetadataKey key, String value) {
     values.put(key.text(), value);
     return this;

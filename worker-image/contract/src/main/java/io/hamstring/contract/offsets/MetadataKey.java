@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 
 /** The keys of offset metadata, each with the changes that it survives. Other changes drop it. */
 enum MetadataKey {
-  // The topic's identity is independent of the offset.
+  // Cluster ID, topic ID and initial partition count, which are independent of the offset.
   CLUSTER("cluster", RETRY, SKIP, MOVE, REWIND, RESUME),
   TOPIC("topic", RETRY, SKIP, MOVE, REWIND, RESUME),
   PARTITION_COUNT("of", RETRY, SKIP, MOVE, REWIND, RESUME),
 
-  // Deliveries. Moving the offset back lowers them.
+  // The {@link Deliveries} keys. Moving the offset back lowers their values.
   FIRST("first", RETRY, SKIP, MOVE, REWIND, RESUME),
   DELIVERED("delivered", RETRY, SKIP, MOVE, REWIND, RESUME),
 
-  // CrashMark. Only earlier releases write the legacy keys.
+  // The {@link CrashMark} keys. Only earlier releases write the legacy keys.
   OWNER("owner", RETRY),
   CRASHES("crashes", RETRY),
   LEGACY_CRASHES("starts", RETRY),
@@ -33,7 +33,7 @@ enum MetadataKey {
   LEGACY_FAILED("attempt"),
   ATTEMPTING("attempting"),
 
-  // SeriesMark.
+  // The {@link SeriesMark} keys.
   CONSECUTIVE("consecutive", RETRY),
   LIMITED("limited", RETRY),
 
@@ -41,7 +41,8 @@ enum MetadataKey {
   LOOK_BACK_FROM("from", RETRY),
   REPLAY_LIMITS("replay", RETRY),
 
-  // FoundState. A skipped record has not changed the state.
+  // The {@link FoundState} keys. They survive a skip, because a skipped record does not change the
+  // state.
   STATE("state", RETRY, SKIP),
   COPY("copy", RETRY, SKIP),
   DECISION("decision", RETRY, SKIP),
@@ -49,9 +50,15 @@ enum MetadataKey {
   /** The ID of the latest request, which prevents the request from running twice. */
   REQUEST("request", COMMIT, RETRY, SKIP, MOVE, REWIND, RESUME),
   HISTORY("requests", COMMIT, RETRY, SKIP, MOVE, REWIND, RESUME),
-  /** After a resume, this key would reset a database row that predates the rewind. */
+  /**
+   * The latest rewind. A resume drops this key, which would otherwise reset a database row that
+   * predates the rewind.
+   */
   LATEST_REWIND("request-rewind", COMMIT, RETRY, SKIP, MOVE, REWIND),
-  /** Written by workers. The prefix makes workers of earlier releases preserve it. */
+  /**
+   * The worker version that wrote state during its canary trial. The {@code request} prefix makes
+   * workers of earlier releases preserve the key.
+   */
   UNPROVEN_WRITER("request-unproven", COMMIT, RETRY, SKIP, RESUME);
 
   private static final Map<String, MetadataKey> BY_TEXT =

@@ -7,13 +7,13 @@ enum OffsetChange {
    * typed values.
    */
   COMMIT,
-  /** A request resets the attempts of the next record, without moving the offset. */
+  /** A replay request resets the attempts of the next record, without moving the offset. */
   RETRY,
-  /** A request skips one record. */
+  /** A replay request skips one record. */
   SKIP,
-  /** A request moves the offset forward. */
+  /** A replay request moves the offset forward. */
   MOVE,
-  /** A request moves the offset back. */
+  /** A replay request moves the offset back. */
   REWIND,
   /** The offset moves back to the position stored in the stage's database. */
   RESUME

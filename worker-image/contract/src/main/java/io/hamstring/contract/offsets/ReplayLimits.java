@@ -6,23 +6,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The records that a look-back must leave out, because they never changed the state and may crash
- * the process. They are stored in the offset's metadata, beside the key {@code from} that older
+ * The records that a look-back must skip, because they never changed the state and may crash the
+ * process. The limits are stored in the offset metadata, next to the {@code from} key that older
  * workers read.
  *
  * @param floor records before this offset are not replayed
- * @param skipped offsets of the latest records that were given up, in ascending order
+ * @param skipped the offsets of the most recent records that were given up, in ascending order
  */
 public record ReplayLimits(long floor, List<Long> skipped) {
 
   public static final ReplayLimits NONE = new ReplayLimits(0, List.of());
 
-  /** Brokers accept 4,096 characters of metadata. */
+  /** Limits the number of stored offsets, because brokers accept 4,096 characters of metadata. */
   private static final int MAX_SKIPPED = 32;
 
   private static final Pattern FORMAT = Pattern.compile("\\d{1,18}(?:,\\d{1,18}){0,64}");
 
-  /** Reads the limits. Without them, nothing before the last poison record is known to be safe. */
+  /**
+   * Parses the limits. If there are none, only the records after the last poison record are known
+   * to be safe to replay.
+   */
   public static ReplayLimits parse(String metadata, long afterLastPoisonRecord) {
     var found = MetadataFields.parse(metadata).match(MetadataKey.REPLAY_LIMITS, FORMAT);
     if (afterLastPoisonRecord == 0 || found.isEmpty()) {

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The metadata of the offsets that the operator commits for a request. Workers read it, and keep
- * all keys that begin with {@code request} in their own commits.
+ * Reads and writes the offset metadata that the operator commits for a request in {@code
+ * spec.replays}. Workers read this metadata, and preserve all keys that begin with {@code request}
+ * in their own commits.
  */
 public final class ReplayMetadata {
 
@@ -19,10 +20,10 @@ public final class ReplayMetadata {
   private ReplayMetadata() {}
 
   /**
-   * The latest request that has moved a partition back.
+   * The latest request that moved a partition's offset back.
    *
-   * @param number higher for each such request
-   * @param offset where the request has moved the partition
+   * @param number a number that increases with each rewind
+   * @param offset the offset to which the partition was moved
    */
   public record Rewind(long number, long offset) {}
 
@@ -31,27 +32,27 @@ public final class ReplayMetadata {
     return parse(metadata).get(MetadataKey.REQUEST);
   }
 
-  /** Whether this request has committed the offset, or an earlier one of its partition. */
+  /** Whether {@code id} is the latest request that was applied to the partition. */
   public static boolean hasRequest(String metadata, String id) {
     return latestRequestIn(metadata).filter(id::equals).isPresent();
   }
 
-  /** The part of the metadata that a worker repeats in each commit; empty if there is none. */
+  /** The request keys, which a worker copies into each commit; empty if there are none. */
   public static String requestsIn(String metadata) {
     return parse(metadata).after(OffsetChange.COMMIT).encoded();
   }
 
-  /** What the operator has noted about the latest requests; empty if it has noted nothing. */
+  /** The operator's history of recent requests; empty if there is none. */
   public static String historyIn(String metadata) {
     return parse(metadata).text(MetadataKey.HISTORY);
   }
 
-  /** Replaces the note about the latest requests, which has no spaces. */
+  /** Replaces the history of recent requests. The value must not contain spaces. */
   public static String withHistory(String metadata, String history) {
     return parse(metadata).put(MetadataKey.HISTORY, history).encoded();
   }
 
-  /** Empty if no request has moved the partition back. */
+  /** The latest rewind, or empty if no request has moved the offset back. */
   public static Optional<Rewind> rewindIn(String metadata) {
     return rewindIn(parse(metadata));
   }
@@ -62,7 +63,7 @@ public final class ReplayMetadata {
         .map(found -> new Rewind(Long.parseLong(found.group(1)), Long.parseLong(found.group(2))));
   }
 
-  /** The latest worker that has changed the partition's state while it was on trial. */
+  /** The latest worker version that changed the partition's state during its canary trial. */
   public static Optional<WorkerVersion> unprovenWriterIn(String metadata) {
     if (!metadata.contains(MetadataKey.UNPROVEN_WRITER.text())) {
       return Optional.empty();
@@ -73,38 +74,42 @@ public final class ReplayMetadata {
         : Optional.empty();
   }
 
-  /** For an offset whose state this worker has changed during its trial. */
+  /** Records that {@code writer} changed the partition's state during its canary trial. */
   public static String withUnprovenWriter(String metadata, WorkerVersion writer) {
     return parse(metadata)
         .put(MetadataKey.UNPROVEN_WRITER, writer.own() + ":" + writer.proven())
         .encoded();
   }
 
-  /** What a request has decided about the state of this offset. */
+  /** A request's decision to keep or discard the state at this offset, if any. */
   public static Optional<StateDecision> decisionIn(String metadata, long offset) {
     return DecisionMark.in(parse(metadata), offset);
   }
 
-  /** Whether an operator that writes no decision has moved the offset, and no worker owns it. */
+  /**
+   * Whether the offset was moved by an older operator, which writes no state decision, and no
+   * worker has taken it over since.
+   */
   public static boolean isMovedByOlderOperator(String metadata) {
     var fields = parse(metadata);
     return fields.remove(MetadataKey.REQUEST).isPresent()
         && fields.hasOnly(MetadataKey.CLUSTER, MetadataKey.TOPIC, MetadataKey.PARTITION_COUNT);
   }
 
-  /** For an offset that stays where it is. */
+  /** The metadata for a request that leaves the offset unchanged. */
   public static String unmoved(String metadata, String id) {
     return encode(parse(metadata), id);
   }
 
-  /** For an offset whose next record gets all its attempts again. */
+  /** The metadata for a request that resets the attempts of the next record. */
   public static String retried(String metadata, String id) {
     return encode(parse(metadata).after(OffsetChange.RETRY), id);
   }
 
   /**
-   * For an offset that stays, and whose state does not match the changelog or is unproven. Workers
-   * discard no state that matches its mark, so the mark of unproven state has to go.
+   * The metadata for a request that keeps or discards mismatched or unproven state without moving
+   * the offset. Discarding unproven state also removes its mark, because workers never discard
+   * state that matches its mark.
    */
   public static String decided(String metadata, String id, StateDecision decision, long offset) {
     var fields = parse(metadata);
@@ -117,7 +122,10 @@ public final class ReplayMetadata {
     return encode(fields, id);
   }
 
-  /** For an offset that is moved forward: no state and no crash belongs to it. */
+  /**
+   * The metadata for an offset that is moved forward. The state and the crash history are
+   * discarded.
+   */
   public static String moved(String metadata, String id, long offset) {
     var fields = parse(metadata).after(OffsetChange.MOVE);
     decide(fields, StateDecision.DISCARD, offset);
@@ -125,8 +133,8 @@ public final class ReplayMetadata {
   }
 
   /**
-   * For an offset that is moved back. The clock lets the rewind's number rise also after Kafka has
-   * lost the metadata.
+   * The metadata for an offset that is moved back. The rewind number is based on the clock, so it
+   * increases even if Kafka has lost the earlier metadata.
    */
   public static String rewound(String metadata, String id, long offset, Instant now) {
     var fields = parse(metadata).after(OffsetChange.REWIND);
@@ -139,9 +147,9 @@ public final class ReplayMetadata {
   }
 
   /**
-   * For an offset that is moved back to where the stage's database is.
+   * The metadata for an offset that is moved back to the position stored in the stage's database.
    *
-   * @param delivered the database is expected to have the records before this offset
+   * @param delivered the database is expected to contain the records before this offset
    */
   public static String resumed(String metadata, long delivered) {
     var fields = parse(metadata).after(OffsetChange.RESUME);
@@ -149,19 +157,19 @@ public final class ReplayMetadata {
     return fields.encoded();
   }
 
-  /** Where a stage with a database has begun to deliver; empty if that is not known. */
+  /** The offset at which a stage began delivering to its database; empty if unknown. */
   public static Optional<Long> firstOffsetIn(String metadata) {
     return parse(metadata).number(MetadataKey.FIRST);
   }
 
   /**
-   * For the offset after a skipped record. The record has not changed the state, so that stays, and
-   * no look-back may read the record.
+   * The metadata for the offset after a skipped record. The state is kept, because the record did
+   * not change it, and look-backs start after the record.
    */
   public static String skipped(String metadata, String id, long formerOffset, long offset) {
     var fields = parse(metadata).after(OffsetChange.SKIP);
     var decision = DecisionMark.in(fields, formerOffset);
-    // The state's marks follow the look-back limit, as in a worker's commit.
+    // Re-add the state keys after the look-back limit, in the same order as in a worker's commit.
     fields.remove(MetadataKey.DECISION);
     var state = fields.remove(MetadataKey.STATE);
     var copy = fields.remove(MetadataKey.COPY);

@@ -1,11 +1,11 @@
 package io.hamstring.contract.offsets;
 
 /**
- * What an offset says about {@code onPoison.maxConsecutive}.
+ * The part of the offset metadata that enforces {@code onPoison.maxConsecutive}.
  *
- * @param count how many records in a row were given up before the offset
- * @param limited {@code <version>:<limit>} of the latest program that has reached its limit, until
- *     it succeeds itself; otherwise empty
+ * @param count the number of consecutive records that were given up just before the offset
+ * @param limited {@code <version>:<limit>} of the latest program version that reached its limit,
+ *     until that version processes a record successfully; otherwise empty
  */
 public record SeriesMark(int count, String limited) {
 

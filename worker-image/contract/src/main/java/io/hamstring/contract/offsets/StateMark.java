@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The part of an offset's metadata that says which state belongs to the offset. A new owner uses a
+ * The part of the offset metadata that identifies the state at that offset. A new owner trusts a
  * changelog only if its content has this checksum.
  */
 public record StateMark(long offset, long checksum) {
@@ -22,7 +22,10 @@ public record StateMark(long offset, long checksum) {
                     Long.parseLong(found.group(1)), Long.parseUnsignedLong(found.group(2), HEX)));
   }
 
-  /** Moves a stored mark that belongs to {@code from}. The checksum is preserved verbatim. */
+  /**
+   * Moves a stored mark from offset {@code from} to {@code to}, preserving the checksum verbatim. A
+   * mark for any other offset is returned unchanged.
+   */
   static String moved(String stored, long from, long to) {
     var prefix = prefixAt(from);
     return stored.startsWith(prefix) ? prefixAt(to) + stored.substring(prefix.length()) : stored;

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The dead letters that a stage processes again: from its group's offsets in the dead-letter topic
- * up to ends that were fixed beforehand. A record that fails again is written behind them.
+ * The dead letters that a stage reprocesses: from its group's offsets in the dead-letter topic up
+ * to end offsets fixed in advance. A record that fails again is appended after the range.
  *
- * @param ends by partition number, the offset after the last dead letter
+ * @param ends the offset after the last dead letter, indexed by partition number
  */
 public record DeadLetterRange(List<Long> ends) {
 
@@ -16,7 +16,7 @@ public record DeadLetterRange(List<Long> ends) {
     ends = List.copyOf(ends);
   }
 
-  /** Empty unless {@link #encoded} has written the text. */
+  /** Parses the output of {@link #encoded}, or returns empty for any other string. */
   public static Optional<DeadLetterRange> parse(String text) {
     var numbers = List.of(text.split(",", -1));
     return numbers.stream().allMatch(number -> number.matches("[0-9]{1,18}"))
@@ -24,12 +24,12 @@ public record DeadLetterRange(List<Long> ends) {
         : Optional.empty();
   }
 
-  /** The ends, separated by commas. */
+  /** The end offsets, separated by commas. */
   public String encoded() {
     return ends.stream().map(String::valueOf).collect(Collectors.joining(","));
   }
 
-  /** A partition that was added later has no dead letter of this range. */
+  /** The end offset for a partition, or 0 if the partition was added after the range was fixed. */
   public long endOf(int partition) {
     return partition < ends.size() ? ends.get(partition) : 0;
   }

@@ -1,6 +1,6 @@
 package io.hamstring.contract.records;
 
-/** What a user wants for a partition whose changelog does not match its committed offset. */
+/** A user's decision for a partition whose changelog does not match its committed offset. */
 public enum StateDecision {
   /** The partition continues at its committed offset with the state that the changelog has. */
   KEEP,

@@ -1,12 +1,12 @@
 package io.hamstring.contract.records;
 
 /**
- * The version of a worker, and the last proven one of its stage. A version is the hash of a pod
- * template.
+ * A worker's version and its stage's last known good (proven) version. A version is the hash of a
+ * pod template.
  */
 public record WorkerVersion(String own, String proven) {
 
-  /** For a worker that no operator runs. */
+  /** The version of a worker that is not managed by an operator. */
   public static final WorkerVersion NONE = proven("");
 
   public static WorkerVersion proven(String version) {

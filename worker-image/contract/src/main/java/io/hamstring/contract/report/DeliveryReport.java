@@ -20,7 +20,7 @@ public record DeliveryReport(Instant at, List<Checked> partitions) {
    * The result for one partition.
    *
    * @param isBehind whether the database lacks delivered records
-   * @param resumeOffset the first offset that it lacks; null if it lacks none, or that is not known
+   * @param resumeOffset the first missing offset; null if none is missing or the offset is unknown
    */
   public record Checked(String topic, int partition, boolean isBehind, Long resumeOffset) {}
 }

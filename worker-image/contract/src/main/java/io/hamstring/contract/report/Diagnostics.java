@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a worker has noticed besides its recoveries. Kinds that this version does not know are left
- * out.
+ * The part of a worker's report that covers everything other than recoveries. Problems and offset
+ * jumps of a kind unknown to this release are dropped.
  *
  * @param problems what slows or stops the worker now; at most one of each kind
  * @param offsetJumps the latest jump of each kind and partition, oldest first; at most 128
@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  *     the last minute; zero if there was none
  * @param state null if the stage has no state store
  * @param trial null if the worker's version needed no trial, or its release does not report it
- * @param deliveries null unless the stage stores its own offsets, and they have been compared
- * @param warnings what can make the results of the stage wrong, although it works
+ * @param deliveries null unless the stage stores its own offsets, and they have been compared with
+ *     Kafka's
+ * @param warnings conditions that can make the results wrong although the stage keeps running
  * @param release the version of Hamstring in the worker; null before 0.1.0, and in the library
  */
 public record Diagnostics(
@@ -80,26 +81,26 @@ public record Diagnostics(
     this(problems, offsetJumps, recordAgeMax, state, trial, null);
   }
 
-  /** These diagnostics with the state of a trial, and with its problems. */
+  /** Returns a copy with a canary trial's report and problems added. */
   public Diagnostics withTrial(TrialReport report, List<WorkerProblem> moreProblems) {
     var all = Stream.concat(problems.stream(), moreProblems.stream()).toList();
     return new Diagnostics(
         all, offsetJumps, recordAgeMax, state, report, deliveries, warnings, release);
   }
 
-  /** These diagnostics with other warnings. */
+  /** Returns a copy with the warnings replaced. */
   public Diagnostics withWarnings(List<String> others) {
     return new Diagnostics(
         problems, offsetJumps, recordAgeMax, state, trial, deliveries, others, release);
   }
 
-  /** These diagnostics from a worker with this version of Hamstring. */
+  /** Returns a copy with the worker's Hamstring version set. */
   public Diagnostics withRelease(String version) {
     return new Diagnostics(
         problems, offsetJumps, recordAgeMax, state, trial, deliveries, warnings, version);
   }
 
-  /** Whether the worker still has to show that its version works. */
+  /** Whether the worker is in a canary trial that it has not passed yet. */
   public boolean awaitsProof() {
     return trial != null && !trial.proven();
   }

@@ -3,10 +3,10 @@ package io.hamstring.contract.report;
 import java.time.Instant;
 
 /**
- * A worker could not simply continue a partition at its committed offset or its position.
+ * Reports that a worker could not resume a partition at its committed offset or current position.
  *
- * @param from the offset at which it should have continued, or -1 if there is none
- * @param to the offset at which it continued
+ * @param from the offset at which the worker should have resumed, or -1 if there is none
+ * @param to the offset at which the worker resumed
  */
 public record OffsetJump(Kind kind, String topic, int partition, long from, long to, Instant at) {
 
@@ -18,13 +18,13 @@ public record OffsetJump(Kind kind, String topic, int partition, long from, long
      */
     NO_COMMITTED_OFFSET,
     /**
-     * The group had no offset and had to read everything, but the first records were already
-     * deleted.
+     * The group had no offset and had to start at the beginning, but the first records had already
+     * been deleted.
      */
     DELETED_BEFORE_FIRST_READ,
     /**
-     * The group had no offset, although this worker had seen one. It continued at the one that it
-     * knew.
+     * The group had no offset, although this worker had seen one. The worker resumed at the last
+     * offset that it had seen.
      */
     OFFSET_VANISHED,
     /** Records were deleted before the group read them. */

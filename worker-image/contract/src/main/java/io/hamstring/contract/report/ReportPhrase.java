@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * phrases; report a new fact as an optional JSON field instead.
  */
 public enum ReportPhrase {
-  /** Too many records in a row were given up. The detail begins with it. */
+  /** Begins the detail when too many consecutive records were given up. */
   FAILURE_LIMIT("onPoison.maxConsecutive"),
   SIDECAR("the sidecar on port "),
   /** The pipeline's settings do not fit the sidecar's code. */
@@ -16,15 +16,15 @@ public enum ReportPhrase {
   WEBHOOK("the webhook at "),
   WEBHOOK_SETTING("config.webhook."),
   MISSING_MARKER("follow TransactionMarkerMissing in the runbook"),
-  /** A partition continues at the end of a truncated log, which may have new records already. */
+  /** A partition resumes at the end of a truncated log, which may already contain new records. */
   LOG_END("the log ends there"),
-  /** A partition continues where a truncated log differs from what it has read. */
+  /** A partition resumes where a truncated log diverges from the records already consumed. */
   LOG_DIVERGENCE("the log was truncated there"),
-  /** A partition begins again, because its topic has another ID. */
+  /** A partition restarts from the beginning, because its topic ID has changed. */
   TOPIC_RECREATED("belongs to a recreated topic"),
   /** Written by the stage API and {@code sidecar.py}, which cannot use this class. */
   NO_OUTPUT_TOPIC("the stage has no output topic"),
-  /** Python's own text for the exception. */
+  /** The start of Python's own representation of the exception. */
   PYTHON_IMPORT("ImportError("),
   PYTHON_MODULE("ModuleNotFoundError("),
   /** Ends the termination message of a worker that cannot find the stage's class. */

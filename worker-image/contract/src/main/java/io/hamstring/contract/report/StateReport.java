@@ -5,19 +5,19 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The state stores of a worker.
+ * Statistics and problems of a worker's state stores.
  *
- * @param bytes memory that they use
- * @param limit memory that they may use
+ * @param bytes the memory in use
+ * @param limit the memory limit in bytes
  * @param entries number of keys
- * @param evictions keys that the stage has dropped to stay below its size, since the worker started
+ * @param evictions keys that the stage has evicted to bound its state, since the worker started
  * @param lateEvents events that came later than the stage or its store allows, since the worker
  *     started
  * @param restoreTime how long the latest assignment waited for its stores
  * @param changelogProblem why a changelog cannot be used and what to do, or null
  * @param losses how often a store could not be restored, since the worker started
- * @param lastLoss the latest of them, or null
- * @param warnings what can make results wrong although the partitions continue
+ * @param lastLoss the latest failure to restore a store, or null
+ * @param warnings conditions that can make results wrong although processing continues
  */
 public record StateReport(
     long bytes,
@@ -32,7 +32,7 @@ public record StateReport(
     List<Warning> warnings) {
 
   public StateReport {
-    // Earlier releases report none.
+    // Earlier releases report no warnings.
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
   }
 
@@ -69,16 +69,24 @@ public record StateReport(
   public record Warning(Kind kind, String detail, Instant at) {
 
     public enum Kind {
-      /** Settings of a changelog topic can damage the state. It lasts until they are changed. */
+      /**
+       * The configuration of a changelog topic can corrupt the state. Clears when the configuration
+       * is fixed.
+       */
       CHANGELOG_SETTINGS,
-      /** The stage reads several topics, which do not share their state. It lasts. */
+      /** The stage reads several topics, which do not share their state. Never clears. */
       SEVERAL_INPUTS,
-      /** An input topic has got more partitions, so keys have moved away from their state. */
+      /**
+       * Partitions were added to an input topic, so some keys now map to partitions without their
+       * state.
+       */
       PARTITIONS_ADDED,
       /** Records were older than expired entries that a store had already removed. */
       RECORDS_TOO_LATE,
 
-      /** The stage has lost bytes of keys by using them as text. It lasts. */
+      /**
+       * The stage used non-UTF-8 record keys as text, so distinct keys can collide. Never clears.
+       */
       LOSSY_KEYS
     }
   }
@@ -86,9 +94,9 @@ public record StateReport(
   /**
    * A partition that continued without its earlier state.
    *
-   * @param wasStored whether the changelog should have had it; false after an upgrade from a worker
-   *     without state stores, or after somebody set the offset
-   * @param detail why, and how the partition continued
+   * @param wasStored whether the changelog should have contained the state; false after an upgrade
+   *     from a worker without state stores, or after somebody set the offset
+   * @param detail the cause, and how the partition continued
    */
   public record Loss(String topic, int partition, boolean wasStored, String detail, Instant at) {}
 }

@@ -1,21 +1,21 @@
 package io.hamstring.contract.report;
 
 /**
- * How many failing records a canary trial tolerates. By chance, a version may seem to fail ten
- * times as often as the proven one.
+ * How many failing records a canary trial tolerates. To allow for random variation, the new version
+ * may fail up to ten times as often as the proven version.
  */
 public sealed interface Tolerance {
 
-  /** The proven version has processed too few records to show how often it discards one. */
+  /** The proven version has processed too few records to measure its discard rate. */
   record Unknown() implements Tolerance {}
 
-  /** Each failing record fails the trial. */
+  /** Any failing record fails the trial. */
   record None() implements Tolerance {}
 
-  /** The proven version discards one of so many records. */
+  /** The proven version discards one in {@code recordsPerFailure} records. */
   record Measured(long recordsPerFailure) implements Tolerance {
 
-    /** Rejects a rate that means no tolerance. */
+    /** Rejects values below 1, which would mean no tolerance. */
     public Measured {
       if (recordsPerFailure < 1) {
         throw new IllegalArgumentException("not a failure rate: " + recordsPerFailure);
@@ -23,7 +23,10 @@ public sealed interface Tolerance {
     }
   }
 
-  /** Assumes 1% of bad records, where a single one would otherwise stop the stage. */
+  /**
+   * Assumes that 1% of records are bad, in cases where a single bad record would otherwise stop the
+   * stage.
+   */
   record Assumed() implements Tolerance {
 
     @Override
@@ -46,7 +49,7 @@ public sealed interface Tolerance {
     return stored > 0 ? new Measured(stored) : new None();
   }
 
-  /** The stored form: one of so many records is expected to fail, or none for 0. */
+  /** The stored form: one in this many records is expected to fail, or none if 0. */
   default long recordsPerFailure() {
     return 0;
   }
@@ -56,7 +59,7 @@ public sealed interface Tolerance {
     return recordsPerFailure() > 0;
   }
 
-  /** Whether a version may be blocked on this many records after processing that many. */
+  /** Whether {@code failedRecords} failures are tolerated after {@code goodRecords} successes. */
   default boolean allows(int failedRecords, long goodRecords) {
     return allowsFailures() && goodRecords * 10 > failedRecords * recordsPerFailure();
   }

@@ -5,18 +5,20 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The trial of a worker whose version was not proven when it started.
+ * The canary trial of a worker whose version was not proven when it started.
  *
- * @param proven whether the worker has shown that its version works
- * @param failedAtRecords whether it has failed while it had records, and has not passed since
- * @param handovers the latest times at which it removed a member from the group to get a partition
+ * @param proven whether the worker has passed the trial
+ * @param failedAtRecords whether the worker failed while it had records to process, and has not
+ *     passed since
+ * @param handovers the most recent times at which the worker removed a member from the group to
+ *     obtain a partition
  */
 public record TrialReport(boolean proven, boolean failedAtRecords, List<Instant> handovers) {
 
   /** The clocks of two nodes may differ by this much. */
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
-  /** A removed member notices it with its next commit or heartbeat. */
+  /** The time allowed for a member to notice its removal, at its next commit or heartbeat. */
   private static final Duration NOTICE_TIME = Duration.ofSeconds(20);
 
   /** Replaces a missing list with an empty one. */

@@ -3,14 +3,17 @@ package io.hamstring.contract.settings;
 import java.util.Map;
 
 /**
- * How long Kafka's clients wait for a TCP connection. A lost node refuses none, and by default a
- * client waits 10 to 30 seconds before it asks another broker.
+ * How long Kafka clients wait for a TCP connection. A lost node does not refuse connections, so
+ * with the defaults a client waits 10 to 30 seconds before trying another broker.
  */
 public final class ConnectTimeouts {
   public static final long FIRST_MILLIS = 1_000;
   public static final long MAX_MILLIS = 3_000;
 
-  /** These settings also limit TLS and SASL, so they are too short for a slow login. */
+  /**
+   * The client configs. They also limit the TLS and SASL handshakes, and are too short for a slow
+   * login.
+   */
   public static final Map<String, Long> SETTINGS =
       Map.of(
           "socket.connection.setup.timeout.ms", FIRST_MILLIS,

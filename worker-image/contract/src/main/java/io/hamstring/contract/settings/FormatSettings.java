@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param registry null if the stage uses none
  * @param readsKeys whether the keys of all inputs are in that format
- * @param readsValues the same for their values
+ * @param readsValues whether the values of all inputs are in that format
  */
 public record FormatSettings(
     Registry registry, boolean readsKeys, boolean readsValues, List<OutputSchemas> outputs) {
@@ -23,7 +23,7 @@ public record FormatSettings(
   }
 
   /**
-   * How to reach the registry. Files are in the worker's folder of Secrets.
+   * The schema registry connection. File names are relative to the worker's Secrets directory.
    *
    * @param username null if there is none, or if it is in {@code usernameFile}
    */
@@ -50,7 +50,10 @@ public record FormatSettings(
     }
   }
 
-  /** The rules by which records become JSON and keys. Tables hold the results of each. */
+  /**
+   * The version of the rules that convert records to JSON and keys. Each version's results are
+   * stored in users' tables.
+   */
   public enum Mapping {
     V1,
     V2;
@@ -60,7 +63,7 @@ public record FormatSettings(
     }
   }
 
-  /** The schemas of an output topic. One of the two may be null. */
+  /** The schemas of an output topic. Either the key schema or the value schema may be null. */
   public record OutputSchemas(String topic, SchemaVersion key, SchemaVersion value) {}
 
   /** A registered schema. */

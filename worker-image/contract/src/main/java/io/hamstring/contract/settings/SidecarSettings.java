@@ -34,7 +34,7 @@ public record SidecarSettings(
   }
 
   /**
-   * Reads the whole {@code config} of a stage, which may have nothing else.
+   * Parses a stage's entire {@code config}, which must contain only the sidecar section.
    *
    * @throws InvalidSettingsException with all problems
    */
