@@ -10,7 +10,7 @@ final class CatchUpStep {
   private final long maxBytes;
   private StateSnapshot content;
 
-  /** The key of the first change that exceeds this step, or null. */
+  /** The key of the first change that does not fit in this step, or null. */
   private byte[] nextKey;
 
   /** Records that two trees contain the same entries before {@code nextKey}. */

@@ -35,7 +35,7 @@ final class ImmutableTree<E> {
     return withRoot(order, TreeNode.ofSorted(elements, MAX_SLOTS, order));
   }
 
-  /** Adds or removes levels until the root has an allowed size. */
+  /** Adds or removes levels until the root's size is within the limits. */
   private static <E> ImmutableTree<E> withRoot(TreeOrder<E> order, TreeNode<E> node) {
     var root = node;
     while (root.size() > MAX_SLOTS) {
@@ -126,7 +126,7 @@ final class ImmutableTree<E> {
     return index >= 0 ? node.withElement(index, element) : node.inserted(~index, element, order);
   }
 
-  /** A copy without an element that the tree contains. */
+  /** Returns a copy without {@code element}, which must be in the tree. */
   ImmutableTree<E> without(E element) {
     return withRoot(order, remove(root, element));
   }
@@ -138,7 +138,10 @@ final class ImmutableTree<E> {
         : balanced(node, index, remove(node.child(index), element));
   }
 
-  /** A parent with a changed child, which is split or joined with its neighbour if necessary. */
+  /**
+   * Returns a copy of {@code parent} with a changed child, which is split or merged with a sibling
+   * if necessary.
+   */
   private TreeNode<E> balanced(TreeNode<E> parent, int index, TreeNode<E> changed) {
     if (changed.size() > MAX_SLOTS) {
       return parent.replaced(index, index + 1, changed.split(MAX_SLOTS, order), order);
@@ -233,12 +236,12 @@ final class ImmutableTree<E> {
       return index < node.size();
     }
 
-    /** The element or child, or null at the end. */
+    /** The current element or child node, or null at the end. */
     Object slot() {
       return hasMore() ? node.slot(index) : null;
     }
 
-    /** Zero at an element and at the end. */
+    /** The height of the current node: zero at an element and at the end. */
     int height() {
       return hasMore() ? node.height() : 0;
     }

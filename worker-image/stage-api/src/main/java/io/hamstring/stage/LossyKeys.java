@@ -14,7 +14,7 @@ final class LossyKeys {
 
   private final List<? extends InputRecord> batch;
 
-  /** The batch's lossily decoded keys. Null until a key contains the replacement character. */
+  /** The batch's lossily decoded record keys. Null until a store key contains U+FFFD. */
   private List<byte[]> texts;
 
   LossyKeys(List<? extends InputRecord> batch) {

@@ -25,12 +25,15 @@ final class OutputCheck {
     this.maxBytes = maxBytes;
   }
 
-  /** For a test that declares the stage's output topics. */
+  /** Creates a check for a test that declares the stage's output topics. */
   static OutputCheck of(List<String> outputTopics) {
     return new OutputCheck(outputTopics, true, MAX_RECORD_BYTES);
   }
 
-  /** For a test that declares no output topics. Rejects only outputs that are always invalid. */
+  /**
+   * Creates a check for a test that declares no output topics. Rejects only outputs that are always
+   * invalid.
+   */
   static OutputCheck ofAnyPipeline() {
     return new OutputCheck(List.of(), false, Integer.MAX_VALUE);
   }
@@ -43,7 +46,7 @@ final class OutputCheck {
     maxBytes = bytes;
   }
 
-  /** The outputs with the topics to which a worker would write them. */
+  /** Validates the outputs, and returns them with the topics to which a worker would write them. */
   List<OutputRecord> routed(List<OutputRecord> outputs) {
     var routed = new ArrayList<OutputRecord>();
     for (var output : outputs) {

@@ -10,7 +10,7 @@ import java.util.List;
  */
 final class RankSort {
 
-  /** Fewer elements fit in the CPU cache and are sorted with the comparator. */
+  /** Lists below this size fit in the CPU cache, and are sorted with the comparator. */
   private static final int MIN_ELEMENTS = 32;
 
   private RankSort() {}

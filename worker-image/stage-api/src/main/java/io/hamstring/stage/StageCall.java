@@ -13,7 +13,7 @@ final class StageCall {
   static final String REJECT = "reject a record";
   static final String CHANGE_STATE = "change the state";
 
-  /** For code that runs outside a {@link CallGuard}. It never ends. */
+  /** The placeholder for code that runs outside a {@link CallGuard}. This call never ends. */
   static final StageCall NONE = new StageCall(null, null, null);
 
   private static final ThreadLocal<StageCall> RUNNING = ThreadLocal.withInitial(() -> NONE);
@@ -24,12 +24,10 @@ final class StageCall {
   /** The call that ran on this thread before, which is {@link #NONE} unless calls are nested. */
   private final StageCall outer;
 
-  /** Null while the call runs. */
+  /** The records that failed in this call; null while the call is running. */
   private volatile Failures failures;
 
-  /**
-   * The records with no result to lose: rejected records, and all records starting at an offset.
-   */
+  /** The records with no result to lose: the rejected ones, and all from offset {@code from} on. */
   private record Failures(Set<Long> rejected, long from) {
 
     static final Failures NO_RECORD = new Failures(Set.of(), Long.MAX_VALUE);
@@ -104,7 +102,10 @@ final class StageCall {
     return ended == null;
   }
 
-  /** An exception in a running call would fail a record that is not at fault. */
+  /**
+   * Reports a lost result. Throws only if no call is running on this thread, because the exception
+   * would otherwise fail a record that is not at fault.
+   */
   private void lose(String action) {
     var message = guard.reportLoss(action, partition);
     if (current() == NONE) {

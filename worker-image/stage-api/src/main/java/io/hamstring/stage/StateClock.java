@@ -35,8 +35,8 @@ record StateClock(Long origin, long now, long longestTimeToLive, long nextSearch
   }
 
   /**
-   * Whether the worker has held an entry for its time to live. Earlier releases did not store that
-   * time, so their entries count as long-lived.
+   * Whether the worker has held an entry for its TTL. Earlier releases did not store the write
+   * time, so their entries are assumed to have the longest TTL seen so far.
    */
   boolean hasHeld(StateEntry entry) {
     var written = entry.written();

@@ -24,7 +24,7 @@ record StateEntry(byte[] key, byte[] value, Written written) {
    */
   record Written(long at, long heldSince) {}
 
-  /** The first byte of the keys that the stage writes. */
+  /** The first byte of every key that the stage writes, as opposed to the store's internal keys. */
   static final byte OF_STAGE = 'k';
 
   static final long NEVER = Long.MAX_VALUE;
@@ -60,7 +60,7 @@ record StateEntry(byte[] key, byte[] value, Written written) {
     return new StateEntry(key, null, null);
   }
 
-  /** The same entry with another array for the same key. */
+  /** Returns a copy that uses {@code equalKey}, an array with the same content, as its key. */
   StateEntry withKey(byte[] equalKey) {
     return new StateEntry(equalKey, value, written);
   }
@@ -107,7 +107,10 @@ record StateEntry(byte[] key, byte[] value, Written written) {
     return (long) key.length + value.length + StateSnapshot.ENTRY_OVERHEAD;
   }
 
-  /** Part of the stored format: committed offsets contain the sum over all entries. */
+  /**
+   * The entry's checksum. The algorithm must not change, because committed offsets contain the sum
+   * over all entries.
+   */
   long checksum() {
     var ofKey = new CRC32();
     ofKey.update(key);

@@ -36,10 +36,10 @@ record StateExpiry(
 
   static final byte[] TIMES_KEY = {'t'};
 
-  /** Earlier releases count the records of their blocks under this key. */
+  /** The key under which earlier releases counted the records of the current block. */
   private static final byte[] FORMER_KEY = {'e'};
 
-  /** Spreads the tombstones of many entries over several transactions. */
+  /** The base limit on removals per scan, which spreads tombstones over several transactions. */
   private static final int REMOVALS_PER_BLOCK = 8 * BLOCK;
 
   /** A scan that skips many entries runs less often, but can remove more entries per run. */
@@ -49,7 +49,7 @@ record StateExpiry(
 
   private static final long YEAR = Duration.ofDays(365).toMillis();
 
-  /** Continues with the stored times; {@code stored} is null if there are none. */
+  /** Restores the timestamps from their store entry; {@code stored} is null if there is none. */
   static StateExpiry restored(StateEntry stored) {
     var times =
         stored != null && stored.hasKnownFormat() ? ByteBuffer.wrap(stored.content()) : null;
@@ -97,8 +97,9 @@ record StateExpiry(
   }
 
   /**
-   * A burst from a clock far in the future removes that sender's entries. The next block is
-   * reported as too late, but later ones are not. A block in 1970 has a wrong clock itself.
+   * Lowers {@code removedUntil} if it is more than a year ahead of the latest block, which happens
+   * after a burst of records with far-future timestamps. One block is then reported as too late,
+   * but later ones are not. A block dated 1970 is ignored, because its own timestamps are wrong.
    */
   private StateExpiry withoutFutureRemovals() {
     return recordTime > YEAR && removedUntil - recordTime > YEAR
@@ -139,7 +140,7 @@ record StateExpiry(
     return free(store, bytes, new Search(Math.max(agreed, timestamp), agreed));
   }
 
-  /** The memory that a store can release for a blocked partition. */
+  /** The size of the expired entries, which the store can release for a blocked partition. */
   long expiredBytes(StateSnapshot store) {
     long agreed = Math.min(Math.max(recordTime, recentTime), StateEntry.NEVER - 1);
     var firstUnexpired =
@@ -163,7 +164,7 @@ record StateExpiry(
   }
 
   /**
-   * Removes the entries that have expired at {@code time}, however long the worker has held them.
+   * Removes the entries that have expired at {@code time}, regardless of how long they were held.
    */
   StateSnapshot removeExpiredAt(StateSnapshot store, long time) {
     return free(store, Long.MAX_VALUE / 2, new Search(time, time));
@@ -175,7 +176,7 @@ record StateExpiry(
     return search.found.isEmpty() ? store : remove(store, search.found);
   }
 
-  /** Removes entries, given in the order of their expiry, and stores the times. */
+  /** Removes entries, given in order of expiry, and stores the updated timestamps. */
   private StateSnapshot remove(StateSnapshot store, List<StateEntry> entries) {
     var rest = store;
     for (var entry : entries) {
@@ -217,7 +218,7 @@ record StateExpiry(
       this.regardlessOfClockUntil = regardlessOfClockUntil;
     }
 
-    /** Returns false if the entry has not expired. */
+    /** Collects the entry if it can be removed. Returns false if it has not expired. */
     boolean offer(StateEntry entry) {
       long expiresAt = entry.expiresAt();
       if (expiresAt > until) {

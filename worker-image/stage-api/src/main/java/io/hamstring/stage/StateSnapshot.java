@@ -29,7 +29,9 @@ public final class StateSnapshot {
   private final StateExpiry expiry;
   private final Notes notes;
 
-  /** Null if there are none. The totals include their entries. */
+  /**
+   * The keys dropped by {@link #packExpired}, or null. {@link #totals} still counts their entries.
+   */
   private final PendingTombstones pending;
 
   private record Notes(long lateEvents, long lossyKeys, CatchUpStep.Position catchUp) {}
@@ -235,7 +237,7 @@ public final class StateSnapshot {
     return new StateStore(this, new LossyKeys(List.of()), StageCall.NONE);
   }
 
-  /** The store for the call that runs on this thread. */
+  /** Opens the store for the stage call that is running on this thread. */
   StateStore open(List<? extends InputRecord> batch) {
     return new StateStore(this, new LossyKeys(batch), StageCall.current());
   }
@@ -336,7 +338,7 @@ public final class StateSnapshot {
     if (old != null && Arrays.equals(old.value(), written.value())) {
       return this;
     }
-    // The garbage collector would have to move a new array for the same key.
+    // Reuse the old key array, so that the garbage collector does not have to copy a new one.
     var entry = old == null ? written : written.withKey(old.key());
     var expiring = old != null && old.expires() ? byExpiry.without(old) : byExpiry;
     var rest = old == null ? totals : totals.plus(old, -1);

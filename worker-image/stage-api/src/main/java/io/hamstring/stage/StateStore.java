@@ -107,7 +107,8 @@ public final class StateStore {
     long expiresAt = writtenAt + timeToLive;
     var old = content.find(key);
     if (old != null && old.expires()) {
-      // Earlier releases did not store that time. Most stages always use the same time to live.
+      // Earlier releases did not store the write time. Derive it from the TTL, which is constant in
+      // most stages.
       long oldWrittenAt = old.written() == null ? old.expiresAt() - timeToLive : old.written().at();
       if (writtenAt < oldWrittenAt) {
         writtenAt = oldWrittenAt;
@@ -272,12 +273,18 @@ public final class StateStore {
     }
   }
 
-  /** A store that already exceeds the limit is allowed to keep its current size. */
+  /**
+   * The bytes to free before a change fits. A store that already exceeds the limit is allowed to
+   * keep its current size.
+   */
   private long lackingBytes(StateSnapshot changed) {
     return Math.min(changed.excess(), changed.totals().bytes() - bytes());
   }
 
-  /** A changelog that a user chose to keep can contain entries written by another application. */
+  /**
+   * Whether the entry is unexpired for the record and has a known format. A changelog that a user
+   * chose to keep can contain entries written by another application.
+   */
   private static boolean isVisible(StateEntry entry, InputRecord record) {
     return entry.hasKnownFormat()
         && (record == null || !entry.expires() || entry.expiresAt() > record.timestamp());

@@ -14,12 +14,12 @@ record StateTimestamps(long latest, StateTimestamps earlier, int count) {
     return new StateTimestamps(timestamp, this, count + 1);
   }
 
-  /** A time that three quarters of the records have reached. */
+  /** A timestamp that three quarters of the records have reached. */
   long lowerQuartile() {
     return sorted(count)[count / 4];
   }
 
-  /** A time that most of the last {@link #FEW} records have reached. */
+  /** The median timestamp of the last {@link #FEW} records. */
   long medianOfFew() {
     return sorted(FEW)[FEW / 2];
   }

@@ -20,7 +20,7 @@ final class TreeNode<E> {
 
   private final int height;
 
-  /** Null in an empty leaf. */
+  /** The smallest element in this subtree; null in an empty leaf. */
   private final E first;
 
   /** Caches {@link #weight}; 0 until first requested, so that writes do not pay for it. */
@@ -34,7 +34,10 @@ final class TreeNode<E> {
     this.first = slots.length == 0 ? null : firstOf(0);
   }
 
-  /** A copy in which one slot differs. It does not read the others, which are rarely cached. */
+  /**
+   * Copies a node and replaces one slot. The other slots are not dereferenced, because they are
+   * rarely in the CPU cache.
+   */
   private TreeNode(TreeNode<E> original, int index, Object slot, long[] ranks) {
     this.slots = original.slots.clone();
     this.slots[index] = slot;
@@ -44,14 +47,14 @@ final class TreeNode<E> {
     this.first = index == 0 ? firstOf(0) : original.first;
   }
 
-  /** A parent of as few leaves as possible, or an empty leaf if there are no elements. */
+  /** Builds a parent with as few leaves as possible, or an empty leaf if there are no elements. */
   static <E> TreeNode<E> ofSorted(List<E> elements, int maxSlots, TreeOrder<E> order) {
     return elements.isEmpty()
         ? ranked(new Object[0], 0, order)
         : split(elements, 0, maxSlots, order);
   }
 
-  /** A node with the longest prefix. It reads all its slots. */
+  /** Builds a node with the longest common prefix, which requires reading every slot. */
   private static <E> TreeNode<E> ranked(Object[] slots, int height, TreeOrder<E> order) {
     var prefix =
         slots.length == 0
@@ -174,7 +177,10 @@ final class TreeNode<E> {
     return replaced(from, to, other.slots, order);
   }
 
-  /** It reads only the added slots, unless one of them lacks the prefix. */
+  /**
+   * Replaces a range of slots. Only the added slots are ranked, unless one of them does not share
+   * this node's prefix.
+   */
   private TreeNode<E> replaced(int from, int to, Object[] added, TreeOrder<E> order) {
     int rest = size() - to;
     var newSlots = Arrays.copyOf(slots, from + added.length + rest);
@@ -193,7 +199,9 @@ final class TreeNode<E> {
     return new TreeNode<>(newSlots, prefix, newRanks, height);
   }
 
-  /** A parent of as few children as possible, which share this node's slots evenly. */
+  /**
+   * Distributes this node's slots evenly over as few nodes as possible, and returns their parent.
+   */
   TreeNode<E> split(int maxSlots, TreeOrder<E> order) {
     return split(Arrays.asList(slots), height, maxSlots, order);
   }

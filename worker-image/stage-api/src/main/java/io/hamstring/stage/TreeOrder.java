@@ -16,10 +16,13 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
 
   static final byte[] NO_BYTES = {};
 
-  /** The memory of the prefixes is part of {@link StateSnapshot#ENTRY_OVERHEAD}. */
+  /**
+   * The maximum prefix length. {@link StateSnapshot#ENTRY_OVERHEAD} includes the memory for
+   * prefixes.
+   */
   private static final int MAX_PREFIX = 64;
 
-  /** A number that never decreases from one element to the next. */
+  /** Maps each element to a number that never decreases in sort order. */
   interface Rank<E> {
 
     /**
@@ -49,7 +52,9 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
     return bytes ^ Long.MIN_VALUE;
   }
 
-  /** The bytes that the ranks of two elements, and of all between them, should skip. */
+  /**
+   * The key prefix that the ranks of {@code first}, {@code last} and all elements in between skip.
+   */
   byte[] commonPrefix(E first, E last) {
     var from = key.apply(first);
     var to = key.apply(last);
