@@ -5,7 +5,6 @@ import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
 
 import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.stage.ProcessorUnavailableException;
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -337,11 +336,15 @@ enum Dialect {
   /**
    * Sets a parameter of a statement.
    *
-   * @param value null, a String, a Boolean, a Long, a {@link BigDecimal} or an {@link
+   * @param value null, a String, a Boolean, a Long, a {@link Decimal} or an {@link
    *     OffsetDateTime}
    */
   void bind(PreparedStatement statement, int index, Object value) throws SQLException {
-    statement.setObject(index, value);
+    if (value instanceof Decimal number) {
+      statement.setObject(index, number.isExpandable() ? number.value() : number.toString());
+    } else {
+      statement.setObject(index, value);
+    }
   }
 
   /** Workers of different releases must get the same key. */

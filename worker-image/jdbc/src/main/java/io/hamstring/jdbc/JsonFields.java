@@ -1,7 +1,9 @@
 package io.hamstring.jdbc;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.hamstring.support.Json;
 import java.io.IOException;
@@ -102,9 +104,9 @@ final class JsonFields {
       case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
       case VALUE_NUMBER_INT ->
           json.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-              ? json.getDecimalValue()
+              ? Decimal.of(json)
               : (Object) json.getLongValue();
-      case VALUE_NUMBER_FLOAT -> json.getDecimalValue();
+      case VALUE_NUMBER_FLOAT -> Decimal.of(json);
       case VALUE_STRING -> json.getText();
       default -> textOf(json);
     };
@@ -116,9 +118,17 @@ final class JsonFields {
       copy.copyCurrentEventExact(json);
       while (!copy.getOutputContext().inRoot()) {
         json.nextToken();
-        copy.copyCurrentEventExact(json);
+        copyToken(json, copy);
       }
     }
     return text.toString();
+  }
+
+  private static void copyToken(JsonParser json, JsonGenerator copy) throws IOException {
+    if (json.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+      copy.writeNumber(Decimal.of(json).toString());
+    } else {
+      copy.copyCurrentEventExact(json);
+    }
   }
 }

@@ -16,6 +16,7 @@ import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.UndecidedFailureException;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -61,6 +62,34 @@ class PostgresSinkTest extends SqlStageContract {
   @Test
   void aLoginWithoutAnAnswerIsRepeated() throws Exception {
     assertConnectsAfterASilentLogin("client_encoding");
+  }
+
+  @Test
+  void theChangelogsUpdateLetsUpsertsFindDecimalKeysOfEarlierReleases() throws Exception {
+    database.execute("CREATE TABLE prices (id text PRIMARY KEY, price money)");
+    var keys = List.of("0.00000000", "-0.000000120", "1.50");
+    for (var key : keys) {
+      database.execute("INSERT INTO prices VALUES ('" + new BigDecimal(key) + "', 1)");
+    }
+    database.execute(
+        Files.readAllLines(Path.of("../../CHANGELOG.md")).stream()
+            .filter(line -> line.strip().startsWith("UPDATE prices"))
+            .findFirst()
+            .orElseThrow());
+    var records =
+        keys.stream()
+            .map(key -> Payment.of(keys.indexOf(key), "{\"id\": " + key + ", \"price\": 0.00000000}"))
+            .toList();
+    var statement =
+        "INSERT INTO prices VALUES (:value.id, :value.price)"
+            + " ON CONFLICT (id) DO UPDATE SET price = excluded.price";
+
+    try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
+      stage.prepare();
+      assertThat(rejected(deliver(stage, batch(position(0, 0), records)))).isEmpty();
+    }
+    assertThat(database.rows("SELECT id, price::numeric FROM prices"))
+        .containsExactlyInAnyOrder("0.00000000|0.00", "-0.000000120|0.00", "1.50|0.00");
   }
 
   @Test

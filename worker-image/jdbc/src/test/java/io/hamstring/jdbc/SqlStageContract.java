@@ -46,6 +46,42 @@ abstract class SqlStageContract extends TruncatedLogContract {
   }
 
   @Test
+  void decimalsWithoutAnExponentAreBoundWithoutOne() throws Exception {
+    database.execute(
+        "CREATE TABLE numbers (id INTEGER, own VARCHAR(99), nested VARCHAR(99), n NUMERIC(20, 9))");
+    var records =
+        List.of(
+            Payment.of(0, "{\"n\": 0.00000000, \"a\": {\"b\": [0.00000000]}}"),
+            Payment.of(1, "{\"n\": -0.00000012, \"a\": {\"b\": [0.000000120, 1.50, 7]}}"));
+    var statement = "INSERT INTO numbers VALUES (:offset, :value.n, :value.a, :value.a.b.0)";
+
+    try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
+      stage.prepare();
+      assertThat(rejected(deliver(stage, batch(position(0, 0), records)))).isEmpty();
+    }
+    assertThat(database.rows("SELECT own, nested FROM numbers ORDER BY id"))
+        .containsExactly("0.00000000|{\"b\":[0.00000000]}", "-0.00000012|{\"b\":[0.000000120,1.50,7]}");
+    assertThat(database.rows("SELECT id FROM numbers WHERE n * 100000000 = 12"))
+        .containsExactly("1");
+  }
+
+  @Test
+  void aHugeExponentIsNotExpanded() throws Exception {
+    database.execute("CREATE TABLE numbers (id INTEGER, own VARCHAR(99), nested VARCHAR(99))");
+    var records =
+        List.of(
+            Payment.of(0, "{\"a\": [1e999999999]}"), Payment.of(1, "{\"a\": [1e-999999999]}"));
+    var statement = "INSERT INTO numbers VALUES (:offset, :value.a.0, :value.a)";
+
+    try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {
+      stage.prepare();
+      assertThat(rejected(deliver(stage, batch(position(0, 0), records)))).isEmpty();
+    }
+    assertThat(database.rows("SELECT own, nested FROM numbers ORDER BY id"))
+        .containsExactly("1E+999999999|[1E+999999999]", "1E-999999999|[1E-999999999]");
+  }
+
+  @Test
   void aWrongStatementIsReportedBeforeTheFirstRecord() {
     try (var stage =
         database.builtInStage(secrets, Map.of("statement", "INSERT INTO nowhere VALUES (:key)"))) {

@@ -1,0 +1,33 @@
+package io.hamstring.jdbc;
+
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
+import java.math.BigDecimal;
+
+/**
+ * A JSON number that is not a {@code long}.
+ *
+ * @param hasExponent whether the JSON text had an exponent
+ */
+record Decimal(BigDecimal value, boolean hasExponent) {
+
+  /** A short text such as 1e999999999 stands for a number that would exhaust the heap. */
+  private static final int MAX_EXPANDED_SCALE = 1_000;
+
+  /** Reads the parser's current token. */
+  static Decimal of(JsonParser json) throws IOException {
+    var text = json.getText();
+    return new Decimal(json.getDecimalValue(), text.indexOf('e') >= 0 || text.indexOf('E') >= 0);
+  }
+
+  /** Whether a driver can safely write out all digits, which some drivers do. */
+  boolean isExpandable() {
+    return !hasExponent || Math.abs((long) value.scale()) <= MAX_EXPANDED_SCALE;
+  }
+
+  /** Has an exponent only if the JSON had one. {@link BigDecimal} prints 0.00000000 as 0E-8. */
+  @Override
+  public String toString() {
+    return hasExponent ? value.toString() : value.toPlainString();
+  }
+}
