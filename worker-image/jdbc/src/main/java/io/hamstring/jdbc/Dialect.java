@@ -336,8 +336,7 @@ enum Dialect {
   /**
    * Sets a parameter of a statement.
    *
-   * @param value null, a String, a Boolean, a Long, a {@link Decimal} or an {@link
-   *     OffsetDateTime}
+   * @param value null, a String, a Boolean, a Long, a {@link Decimal} or an {@link OffsetDateTime}
    */
   void bind(PreparedStatement statement, int index, Object value) throws SQLException {
     if (value instanceof Decimal number) {

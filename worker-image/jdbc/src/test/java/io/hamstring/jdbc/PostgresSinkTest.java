@@ -78,7 +78,9 @@ class PostgresSinkTest extends SqlStageContract {
             .orElseThrow());
     var records =
         keys.stream()
-            .map(key -> Payment.of(keys.indexOf(key), "{\"id\": " + key + ", \"price\": 0.00000000}"))
+            .map(
+                key ->
+                    Payment.of(keys.indexOf(key), "{\"id\": " + key + ", \"price\": 0.00000000}"))
             .toList();
     var statement =
         "INSERT INTO prices VALUES (:value.id, :value.price)"

@@ -60,7 +60,8 @@ abstract class SqlStageContract extends TruncatedLogContract {
       assertThat(rejected(deliver(stage, batch(position(0, 0), records)))).isEmpty();
     }
     assertThat(database.rows("SELECT own, nested FROM numbers ORDER BY id"))
-        .containsExactly("0.00000000|{\"b\":[0.00000000]}", "-0.00000012|{\"b\":[0.000000120,1.50,7]}");
+        .containsExactly(
+            "0.00000000|{\"b\":[0.00000000]}", "-0.00000012|{\"b\":[0.000000120,1.50,7]}");
     assertThat(database.rows("SELECT id FROM numbers WHERE n * 100000000 = 12"))
         .containsExactly("1");
   }
@@ -69,8 +70,7 @@ abstract class SqlStageContract extends TruncatedLogContract {
   void aHugeExponentIsNotExpanded() throws Exception {
     database.execute("CREATE TABLE numbers (id INTEGER, own VARCHAR(99), nested VARCHAR(99))");
     var records =
-        List.of(
-            Payment.of(0, "{\"a\": [1e999999999]}"), Payment.of(1, "{\"a\": [1e-999999999]}"));
+        List.of(Payment.of(0, "{\"a\": [1e999999999]}"), Payment.of(1, "{\"a\": [1e-999999999]}"));
     var statement = "INSERT INTO numbers VALUES (:offset, :value.a.0, :value.a)";
 
     try (var stage = database.builtInStage(secrets, Map.of("statement", statement))) {

@@ -26,7 +26,8 @@ public enum Release {
   SEVENTH("72e81e18"),
   EIGHTH("5ad05b9d"),
   NINTH("fb91b753"),
-  TENTH("ec9e55dd");
+  TENTH("ec9e55dd"),
+  ELEVENTH("34c5e337");
 
   private final Path folder;
 

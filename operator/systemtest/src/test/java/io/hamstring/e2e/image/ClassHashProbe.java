@@ -1,10 +1,11 @@
 package io.hamstring.e2e.image;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import java.lang.instrument.Instrumentation;
 import java.util.Arrays;
 import java.util.Collections;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.counting;
 
 /** A Java agent that prints whether the loaded classes have different hash codes. */
 public final class ClassHashProbe {
@@ -18,7 +19,10 @@ public final class ClassHashProbe {
 
   public static void premain(String options, Instrumentation instrumentation) {
     Class<?>[] classes = instrumentation.getAllLoadedClasses();
-    long sharing = Collections.max(Arrays.stream(classes).collect(groupingBy(Object::hashCode, counting())).values());
-    System.out.println(sharing <= MAX_SHARING ? DISTINCT : sharing + " classes share one hash code");
+    long sharing =
+        Collections.max(
+            Arrays.stream(classes).collect(groupingBy(Object::hashCode, counting())).values());
+    System.out.println(
+        sharing <= MAX_SHARING ? DISTINCT : sharing + " classes share one hash code");
   }
 }

@@ -25,7 +25,8 @@ class ReleasedOffsetsTest {
         "/released/72e81e18/offsets.csv",
         "/released/5ad05b9d/offsets.csv",
         "/released/fb91b753/offsets.csv",
-        "/released/ec9e55dd/offsets.csv"
+        "/released/ec9e55dd/offsets.csv",
+        "/released/34c5e337/offsets.csv"
       })
   void noKeyIsLost(String situation, long offset, String metadata) {
     var written = committedByNextOwner(offset, metadata);

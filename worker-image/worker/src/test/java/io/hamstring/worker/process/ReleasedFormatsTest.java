@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with the files that released operators and workers have written. */
@@ -70,10 +71,11 @@ class ReleasedFormatsTest {
         .containsExactly(OffsetLoss.LOG_END, OffsetLoss.LOG_DIVERGENCE, OffsetLoss.TOPIC_RECREATED);
   }
 
-  @Test
-  void reportsWithExtensionsAreReadWhole() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"ec9e55dd, in-0@3", "34c5e337, none"})
+  void reportsWithExtensionsAreReadWhole(String release, String lastFailure) throws IOException {
     var failedRecords = new ArrayList<FailedRecord>();
-    for (var line : Files.readAllLines(FOLDER.resolveSibling("ec9e55dd/reports.jsonl"))) {
+    for (var line : Files.readAllLines(FOLDER.resolveSibling(release + "/reports.jsonl"))) {
       var stored = JSON.readTree(line);
       ObjectNode fields = stored.deepCopy();
       var extensions =
@@ -84,7 +86,7 @@ class ReleasedFormatsTest {
 
     assertThat(failedRecords)
         .extracting(failed -> failed == null ? "none" : failed.partition() + "@" + failed.offset())
-        .containsExactly("none", "in-0@3");
+        .containsExactly("none", lastFailure);
   }
 
   private static void assertServedWhole(

@@ -53,7 +53,9 @@ class ReleasedPythonProjectTest {
     "fb91b753, false",
     "fb91b753, true",
     "ec9e55dd, false",
-    "ec9e55dd, true"
+    "ec9e55dd, true",
+    "34c5e337, false",
+    "34c5e337, true"
   })
   void itsStageContinuesWithItsState(String release, boolean isRenewed) throws Exception {
     var released = Path.of("src/test/resources/released", release, "python-project");
