@@ -87,7 +87,7 @@ class MonitorsTest {
             jvm_memory_used_bytes{job="hamstring-operator",namespace="ops"} 1
             """);
     Pattern.compile("(?m)^\\| `(hamstring_(?!worker_)\\w+)")
-        .matcher(Files.readString(PAGE))
+        .matcher(Files.readString(PAGE.resolveSibling("metrics.md")))
         .results()
         .forEach(ofOperator -> exported.append(ofOperator.group(1)).append(" 1\n"));
     assertThat(exported).contains("hamstring_pipeline_condition");
@@ -144,7 +144,7 @@ class MonitorsTest {
 
   private static String blockWith(String text) throws IOException {
     return Pattern.compile("(?s)```\\w+\n(.*?)```")
-        .matcher(Files.readString(PAGE))
+        .matcher(Files.readString(PAGE.resolveSibling("metrics.md")))
         .results()
         .map(block -> block.group(1))
         .filter(block -> block.contains(text))
