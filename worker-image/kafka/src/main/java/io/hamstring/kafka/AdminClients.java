@@ -12,8 +12,9 @@ final class AdminClients {
   private AdminClients() {}
 
   /**
-   * Cancels the pending calls. With a timeout of zero, the client waits for its thread without a
-   * limit, and a name server or a login can block that thread. It ends by itself afterwards.
+   * Closes the client, cancelling its pending calls. Even with a zero timeout, the client waits
+   * indefinitely for its thread, which a DNS lookup or a login can block. This method stops waiting
+   * after a second, and the thread exits on its own later.
    */
   static void close(Admin admin) {
     TimeLimit.run(CLOSE_LIMIT, () -> admin.close(Duration.ZERO));

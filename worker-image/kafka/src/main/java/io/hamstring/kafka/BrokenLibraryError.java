@@ -1,8 +1,8 @@
 package io.hamstring.kafka;
 
 /**
- * Ends the worker, because a class that the Kafka client needs has failed to load. Java does not
- * try that again, even after the cause is gone.
+ * Terminates the worker because a class that the Kafka client requires failed to load. The JVM does
+ * not retry loading it, even after the cause is fixed.
  */
 final class BrokenLibraryError extends Error {
 

@@ -17,13 +17,16 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 
 /**
- * Finds out whether brokers can lose transaction markers. A broker does not name its release, but
- * the highest metadata version that it supports shows it, also before an upgrade is finalized.
+ * Determines whether the brokers can lose transaction markers (KAFKA-20734). A broker does not
+ * report its release, but its highest supported metadata version reveals it, even before an upgrade
+ * is finalized.
  */
 record BrokerReleases(Admin admin, ClientProperties properties) {
   private static final String METADATA_VERSION = "metadata.version";
 
-  /** The level of 4.3-IV0. No later release is known to have the fix. */
+  /**
+   * The {@code metadata.version} level of 4.3-IV0. No later release is known to contain the fix.
+   */
   private static final int FIRST_AFFECTED = 30;
 
   BrokerKind askOne(Duration timeout) {
@@ -38,7 +41,10 @@ record BrokerReleases(Admin admin, ClientProperties properties) {
     return levels.maxVersion() < FIRST_AFFECTED ? BrokerKind.OLDER : BrokerKind.AFFECTED;
   }
 
-  /** A broker that is away or silent may be the one that was upgraded. */
+  /**
+   * Whether every broker is known to predate the bug. False if any is offline or unresponsive,
+   * because it may have been upgraded.
+   */
   boolean areAllOlder(Set<Partition> written) {
     try {
       var brokers = brokers(written);
@@ -60,7 +66,7 @@ record BrokerReleases(Admin admin, ClientProperties properties) {
         throw failed;
       }
     }
-    // Kafka 3 shows a broker that is away only as a replica without an address.
+    // Kafka 3 lists an offline broker only as a replica without an address.
     var brokers = new HashSet<>(await(admin.describeCluster().nodes()));
     var topics = written.stream().map(Partition::topic).distinct().toList();
     for (var topic : await(admin.describeTopics(topics).allTopicNames()).values()) {
@@ -69,7 +75,10 @@ record BrokerReleases(Admin admin, ClientProperties properties) {
     return brokers;
   }
 
-  /** Only opens a connection, because the admin client of 4.1 cannot ask a certain broker. */
+  /**
+   * Reads a broker's version from a direct connection's handshake, because the 4.1 admin client
+   * cannot query a specific broker.
+   */
   private boolean isOlder(Node broker) {
     try (var connection =
         new BrokerConnection(properties.admin(), broker, properties.adminRequestTimeout())) {

@@ -15,7 +15,7 @@ import java.time.Duration;
  */
 record CommitRetry(Duration callTimeout, long calls) {
 
-  /** Even without retries, a call needs time for its answer. */
+  /** The minimum retry window, because even a single call requires time for its response. */
   private static final long MIN_WINDOW_MILLIS = 1_000;
 
   static CommitRetry of(StageType type, Timeouts timeouts) {
@@ -32,7 +32,7 @@ record CommitRetry(Duration callTimeout, long calls) {
     return new Window(calls);
   }
 
-  /** The retries of a call that is not part of a commit, and so has another time limit. */
+  /** The retries for a call that is not part of a commit, and therefore has its own time limit. */
   Window newWindow(Duration limit) {
     return new Window(limit.dividedBy(callTimeout));
   }

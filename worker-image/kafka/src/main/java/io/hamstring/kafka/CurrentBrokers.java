@@ -22,16 +22,20 @@ import org.apache.kafka.common.Node;
  */
 public final class CurrentBrokers {
 
-  /** Of two brokers, at least one is not the suspect. */
+  /**
+   * The number of brokers that must respond. If one broker is stale, at least one of two is
+   * current.
+   */
   private static final int WITNESSES = 2;
 
-  /** Each broker that does not respond costs a timeout. */
+  /** Limits the brokers queried, because each unresponsive broker costs a timeout. */
   private static final int MAX_ASKED = 4;
 
   private CurrentBrokers() {}
 
   /**
-   * Connects to the brokers that two brokers both list, or to the only broker. It blocks.
+   * Connects to the brokers that are listed by two different brokers, or to the only broker. Blocks
+   * until they respond.
    *
    * @throws KafkaException if too few brokers respond
    */
@@ -93,7 +97,8 @@ public final class CurrentBrokers {
     own.put(
         "bootstrap.servers",
         brokers.stream().map(CurrentBrokers::addressOf).collect(Collectors.joining(",")));
-    // Clients never replace an advertised host name with its canonical name.
+    // These addresses are advertised host names, which clients never canonicalize, so do not
+    // canonicalize them here either.
     own.put("client.dns.lookup", "use_all_dns_ips");
     return Admin.create(own);
   }

@@ -29,19 +29,22 @@ import org.slf4j.LoggerFactory;
  * bootstrap servers. This class therefore asks each broker for the leader epochs, and accepts only
  * a response with the highest epoch.
  *
- * @param settings those of an admin client
+ * @param settings the admin client configuration
  */
 record CurrentLogEndReader(Supplier<Map<String, Object>> settings) {
 
   private static final Logger LOG = LoggerFactory.getLogger(CurrentLogEndReader.class);
 
-  /** Each new client may pick the stale broker again. */
+  /** Limits the attempts, because each new client may pick the stale broker again. */
   private static final int MAX_CLIENTS = 6;
 
-  /** Of two brokers, at least one is not the suspect. */
+  /**
+   * The number of brokers that must respond. If one broker is stale, at least one of two is
+   * current.
+   */
   private static final int MIN_BROKERS = 2;
 
-  /** Omits partitions that could not be verified. */
+  /** Returns the verified log ends, omitting partitions that could not be verified. */
   Map<Partition, LogEnd> verify(Set<Partition> partitions) {
     var verified = new HashMap<Partition, LogEnd>();
     try {
@@ -67,7 +70,10 @@ record CurrentLogEndReader(Supplier<Map<String, Object>> settings) {
     return verified;
   }
 
-  /** Empty with an unsupported kafka-clients version, so that any leader's response is accepted. */
+  /**
+   * The highest leader epoch that any broker reports for each partition. Empty with an unsupported
+   * kafka-clients version, so that any leader's response is accepted.
+   */
   Map<Partition, Integer> highestEpochs(Set<Partition> partitions) {
     if (Linkage.problem().isPresent()) {
       return Map.of();
@@ -99,7 +105,9 @@ record CurrentLogEndReader(Supplier<Map<String, Object>> settings) {
     return epochs;
   }
 
-  /** Shuffled, so that unresponsive brokers cannot use up the time of every attempt. */
+  /**
+   * The brokers in random order, so that unresponsive ones cannot use up the time of every attempt.
+   */
   private List<Node> brokers() {
     var admin = Admin.create(settings.get());
     try {
@@ -117,7 +125,10 @@ record CurrentLogEndReader(Supplier<Map<String, Object>> settings) {
     return ClientProperties.requestTimeoutOf(settings.get());
   }
 
-  /** A new client logs in at the bootstrap server, at any broker, and possibly at a leader. */
+  /**
+   * Allows for three logins by a new client: at the bootstrap server, at an arbitrary broker, and
+   * possibly at a leader.
+   */
   private Duration firstCallTimeout() {
     return requestTimeout().multipliedBy(3);
   }

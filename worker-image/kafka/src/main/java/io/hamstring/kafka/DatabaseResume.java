@@ -31,12 +31,17 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Moves the offsets of a program's group back to where its restored database is. */
+/**
+ * Moves a library application's group offsets back to the offsets stored in its restored database.
+ */
 record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProcessor sink) {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
-  /** A step before each join, which fails until it has succeeded once. */
+  /**
+   * Returns a step to run before each group join. It resumes from the database, and does nothing
+   * after its first success.
+   */
   static Runnable once(WorkerSettings settings, OffsetStoringProcessor sink) {
     var isDone = new AtomicBoolean();
     return () -> {
@@ -66,7 +71,10 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
     }
   }
 
-  /** Returns the new offsets. If it refuses one partition, it changes none. */
+  /**
+   * Moves the offsets and returns the new ones. If any partition cannot be resumed, no offset is
+   * changed.
+   */
   static SortedMap<Partition, Long> run(
       WorkerSettings settings, OffsetStoringProcessor sink, boolean isDryRun)
       throws ProcessorUnavailableException {
@@ -75,14 +83,17 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
     }
   }
 
-  /** Connects as the program's consumer does. A stale coordinator's offsets could hide a gap. */
+  /**
+   * Connects with the application's client settings. Bypasses stale brokers, because a stale
+   * coordinator's offsets could hide missing records.
+   */
   private static Admin connect(WorkerSettings settings) {
     var incarnation = new Incarnation("library", "library", "library", "resume", 1);
     var memory = new MemoryBudget(Runtime.getRuntime().maxMemory());
     var properties =
         new ClientProperties(settings, incarnation, new SecretFiles(Path.of("")), memory);
     properties.allowTokenSource();
-    // There is no second attempt.
+    // Allow for a slow login, because there is no second attempt.
     return CurrentBrokers.connect(properties.with(new LoginSpeed(true)).admin());
   }
 

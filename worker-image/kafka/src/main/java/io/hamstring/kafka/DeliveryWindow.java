@@ -14,7 +14,10 @@ import java.util.concurrent.TimeoutException;
  */
 final class DeliveryWindow {
 
-  /** Approximate size of those objects, with the input record that they refer to. */
+  /**
+   * The approximate size of the client's objects per record, including the input record that they
+   * reference.
+   */
   private static final int OVERHEAD = 400;
 
   private static final int BYTES_PER_MARK = 512 << 10;
@@ -29,9 +32,10 @@ final class DeliveryWindow {
   }
 
   /**
-   * Notes a record, and waits for a much earlier one.
+   * Tracks a sent record, and may wait for the delivery of a much earlier one.
    *
-   * @throws TimeoutException if that one has neither arrived nor failed within the limit
+   * @throws TimeoutException if the earlier record is neither acknowledged nor failed within the
+   *     limit
    */
   void sent(int size, Future<?> delivery) throws TimeoutException {
     bytes += size + OVERHEAD;
@@ -49,7 +53,7 @@ final class DeliveryWindow {
     try {
       delivery.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
-      // The record's callback reports it.
+      // The record's send callback reports the failure.
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }

@@ -20,30 +20,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does for a program what the operator does for a pipeline: if new partitions wait for an open
- * transaction, it fences the instances that are no longer in the group. It never waits for the
+ * Fences a library application's instances that have left the group, if newly assigned partitions
+ * are blocked by an open transaction. In a pipeline, the operator does this. Never blocks on the
  * brokers. Thread-safe.
  */
 final class DepartedInstances {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
-  /** The last commit of a living owner completes within this time. */
+  /** The delay before the first search, within which a live owner's last commit completes. */
   private static final Duration ORDINARY_WAIT = Duration.ofMillis(300);
 
   private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(2);
 
-  /** Brokers look for expired transactions every 10 seconds. */
+  /**
+   * Extra time for Kafka to abort an expired transaction. Brokers check for them every 10 seconds.
+   */
   private static final Duration EXPIRY_DELAY = Duration.ofSeconds(20);
 
   private final String group;
   private final Duration transactionTimeout;
 
-  /** Null while no partition waits. A race between two threads only repeats a search or a line. */
+  /**
+   * The current wait, or null if no partition is blocked. A race between two threads only repeats a
+   * search or a log message.
+   */
   private volatile Wait current;
 
   /**
-   * @param since monotonic, like {@code nextSearchAt}
+   * A period during which new partitions are blocked by an open transaction.
+   *
+   * @param since on the monotonic clock, like {@code nextSearchAt}
    * @param problem null until the wait has outlasted the transaction timeout
    */
   private record Wait(
@@ -58,7 +65,9 @@ final class DepartedInstances {
     this.transactionTimeout = transactionTimeout;
   }
 
-  /** Takes the newly assigned partitions whose offsets are still unstable, which may be none. */
+  /**
+   * Reports the newly assigned partitions whose offsets are still unstable. The set may be empty.
+   */
   void partitionsWait(String memberId, Set<Partition> partitions, Admin admin) {
     long now = System.nanoTime();
     var wait = current;
@@ -84,7 +93,7 @@ final class DepartedInstances {
     }
   }
 
-  /** Null while Kafka may still end the transaction. */
+  /** The problem to report, or null while Kafka may still abort the transaction at its timeout. */
   private WorkerProblem problemAfter(Duration waited, Set<Partition> partitions) {
     if (waited.compareTo(transactionTimeout.plus(EXPIRY_DELAY)) <= 0) {
       return null;
@@ -101,7 +110,10 @@ final class DepartedInstances {
     return Optional.ofNullable(current).map(Wait::problem);
   }
 
-  /** The members are read last, so that none is missed that joins and begins a transaction. */
+  /**
+   * Fences instances that have an open transaction but are not group members. The members are read
+   * after the transactions, so that a member that joins in between is not fenced.
+   */
   private void fenceDeparted(Admin admin, Predicate<ConsumerGroupDescription> isCurrent) {
     var open = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
     admin
@@ -131,8 +143,8 @@ final class DepartedInstances {
   }
 
   /**
-   * Whether the description shows this member with its new partitions. That of a former coordinator
-   * does not, and also lacks the members that have joined since.
+   * Whether the description shows this member with its new partitions. A stale coordinator's
+   * description does not, and it also omits members that have joined since.
    */
   static boolean isCurrent(
       ConsumerGroupDescription group, String memberId, Set<Partition> newPartitions) {

@@ -12,10 +12,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Handles records that the client cannot read although they may be good, for example because the
- * library of a codec does not load. The client fails on each poll until it drops such records,
- * which it does when it reads from another offset. So the partition is moved for one poll, whose
- * result is discarded. Not thread-safe.
+ * Handles records that the client cannot read although they may be intact, for example because a
+ * compression library fails to load. The client fails on every poll until it drops these records,
+ * which it does only when it reads from another offset. The partition is therefore moved forward
+ * for one poll, whose result is discarded. Not thread-safe.
  */
 final class FailedFetches {
 
@@ -34,7 +34,7 @@ final class FailedFetches {
     return KafkaErrorClassifier.partitionOf(failure, moved.keySet()).isPresent();
   }
 
-  /** Whether the failure of a poll concerns only one partition. */
+  /** Handles a failed poll. Returns whether the failure affects only one partition. */
   boolean handle(RuntimeException failure) {
     var failed = KafkaErrorClassifier.partitionOf(failure, consumer.assignment());
     if (failed.isPresent()) {
@@ -50,7 +50,7 @@ final class FailedFetches {
     return failed.isPresent();
   }
 
-  /** The client's outer message advises to skip the records, so only the cause is reported. */
+  /** The client's outer message recommends skipping the records, so only the cause is reported. */
   private static String reason(RuntimeException failure) {
     var causes = KafkaErrorClassifier.causeChain(failure);
     return "the Kafka client cannot read the records: "
@@ -63,7 +63,10 @@ final class FailedFetches {
     moved.keySet().removeAll(partitions);
   }
 
-  /** Must get the result of each poll. Moves partitions back and reports their failures. */
+  /**
+   * Must be called with the result of each poll. Seeks moved partitions back, and reports their
+   * failures.
+   */
   PollResult update(PollResult result) {
     if (moved.isEmpty()) {
       return result;

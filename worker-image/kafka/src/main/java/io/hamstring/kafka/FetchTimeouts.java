@@ -14,18 +14,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the fetches from a broker time out again and again. The client only connects again
- * and repeats them, so this class compares its numbers of requests and responses for each broker.
+ * Detects repeated fetch timeouts from a broker. The client silently reconnects and retries, so
+ * this class compares the client's request and response counts for each broker.
  *
- * <p>A quota, a long wait for records and paused partitions also make a broker silent. But only
- * after a timeout does the next silence begin at once, and with more unanswered requests. Not
- * thread-safe.
+ * <p>A quota, a long wait for records and paused partitions also make a broker appear silent. Only
+ * after a timeout, however, does the next silence begin immediately and with more unanswered
+ * requests. Not thread-safe.
  */
 final class FetchTimeouts {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
-  /** The connections for bootstrapping and to the coordinator have other numbers. */
+  /**
+   * Matches the node IDs of regular broker connections. Bootstrap and coordinator connections have
+   * negative or ten-digit IDs.
+   */
   private static final Pattern BROKER = Pattern.compile("node-(\\d{1,9})");
 
   private static final int REPORTED_TIMEOUTS = 2;
@@ -41,7 +44,10 @@ final class FetchTimeouts {
     this.sampledAt = now;
   }
 
-  /** Cheap enough for each poll, because most calls read no metric. */
+  /**
+   * Samples the metrics periodically. Cheap enough for every poll, because most calls read no
+   * metrics.
+   */
   void update(Map<MetricName, ? extends Metric> metrics, long now) {
     if (now - sampledAt < requestTimeout.toNanos() / SAMPLES_PER_TIMEOUT) {
       return;
@@ -91,17 +97,23 @@ final class FetchTimeouts {
     return Optional.ofNullable(problem);
   }
 
-  /** The series of timeouts of one broker. */
+  /** Tracks consecutive timeouts for one broker. */
   private final class Connection {
     private long responses;
     private long answeredAt;
 
-    /** The latest sample that was part of a silence. Half the timeout is a silence. */
+    /**
+     * The time of the latest sample taken during a silence, meaning no response for half the
+     * request timeout.
+     */
     private long silentAt;
 
     private boolean isSilent;
 
-    /** At the beginning of the latest silence; negative if no series can continue from there. */
+    /**
+     * The number of unanswered requests when the latest silence began; negative if the series of
+     * timeouts has ended.
+     */
     private long unanswered = -1;
 
     private int timeouts;
@@ -117,11 +129,12 @@ final class FetchTimeouts {
         answeredAt = now;
         isSilent = false;
         if (now - silentAt > timeout) {
-          // That is longer than a new connection takes, so these are answers to fetches.
+          // Responses have continued for longer than a reconnect takes, so they are fetch
+          // responses.
           endSeries();
         }
       } else if (now - answeredAt > 2 * timeout) {
-        // The client has stopped asking, or this broker answers nothing at all.
+        // The client has stopped sending requests, or this broker does not respond at all.
         endSeries();
       } else if (now - answeredAt >= timeout / 2) {
         silentAt = now;

@@ -13,24 +13,24 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The folder of one instance of a program. It is locked while the instance runs, so that two
- * instances never use the same client ids.
+ * The state directory of one application instance. It is locked while the instance runs, so that
+ * two instances never use the same client IDs.
  *
- * @param id unique and stable, for the client ids; it ends with a hash of the group
+ * @param id a unique and stable base for the client IDs, ending with a hash of the group
  */
 record InstanceFolder(Path path, String id, FileChannel lock) implements AutoCloseable {
 
   /**
-   * Closing any channel of a file releases the lock of the whole process, so no second one is
-   * opened.
+   * The directories locked by this process. A lock file is never opened twice, because closing any
+   * channel of a file releases the whole process's lock.
    */
   private static final Set<Path> OPEN_FOLDERS = ConcurrentHashMap.newKeySet();
 
   private static final String GROUP_SEPARATOR = "-group-";
 
   /**
-   * Opens and locks {@code chosen}, or if it is null, the first folder for temporary files that no
-   * other instance of the group uses.
+   * Opens and locks {@code chosen}, or if it is null, the first temporary directory that no other
+   * instance of the group uses.
    */
   static InstanceFolder open(Path chosen, String group) throws IOException {
     if (chosen != null) {
@@ -79,7 +79,10 @@ record InstanceFolder(Path path, String id, FileChannel lock) implements AutoClo
     }
   }
 
-  /** An ID of an earlier release names no group, and stays as it is. */
+  /**
+   * Reads the instance ID, and replaces it if it is missing or belongs to another group. An ID from
+   * an earlier release has no group suffix, and is kept.
+   */
   private static String readOrCreateId(Path file, String group) throws IOException {
     var id = Files.exists(file) ? Files.readString(file).strip() : null;
     if (id == null || (id.contains(GROUP_SEPARATOR) && !belongsTo(id, group))) {
@@ -89,7 +92,7 @@ record InstanceFolder(Path path, String id, FileChannel lock) implements AutoClo
     return id;
   }
 
-  /** Whether an ID is certainly that of an instance in this group. */
+  /** Whether an ID is known to belong to an instance of this group. */
   static boolean belongsTo(String id, String group) {
     return id.endsWith(suffixOf(group));
   }

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends what a producer has left open, with the permissions of a worker. It connects when it is
- * first used.
+ * Completes the transactions that a producer has left open, using only a worker's permissions.
+ * Connects on first use.
  */
 final class KafkaTransactionAdmin implements TransactionAdmin {
 
@@ -49,7 +49,10 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   private BrokerConnection coordinator;
   private boolean hasLostConnection;
 
-  /** A commit of markers that was interrupted. Anything else would abort its transaction. */
+  /**
+   * The producer of an interrupted marker commit, or null. That commit must be finished first,
+   * because any other action would abort its transaction.
+   */
   private CoordinatorRequests.Producer unfinishedCommit;
 
   KafkaTransactionAdmin(
@@ -117,8 +120,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
           return Outcome.ABORTED;
         }
         case ONGOING -> {
-          // Only once, because an attempt that succeeds erases the outcome.
-          // Without this request, the transaction's timeout aborts it.
+          // Abort with a single attempt, because a successful InitProducerId erases the outcome.
+          // Without this request, the transaction is aborted at its timeout.
           if (whyNoMarkers().isEmpty()) {
             connect(callTimeout).tryInit();
           }
@@ -141,7 +144,10 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
         .orElse(TransactionState.UNKNOWN);
   }
 
-  /** Empty if the transactional ID has expired, or the brokers lack this request. */
+  /**
+   * Describes the transaction. Empty if the transactional ID has expired, or the brokers do not
+   * support the request.
+   */
   private Optional<TransactionDescription> describe(Duration timeout) {
     var id = transactionalId();
     var options = new DescribeTransactionsOptions().timeoutMs((int) timeout.toMillis());
@@ -184,7 +190,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
           var requests = connect(callTimeout);
           writeMarkers(requests, ofTopics, hasGroup, outcome == Outcome.COMMITTED);
           if (hasGroup) {
-            // A worker cannot see the leader epoch there, so a short gap could go unnoticed.
+            // Write the marker twice, because a worker cannot see the leader epoch of
+            // __consumer_offsets and could miss a brief loss of its leader.
             writeMarkers(requests, Set.of(), true, outcome == Outcome.COMMITTED);
           }
           LOG.info(
@@ -197,7 +204,10 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
         });
   }
 
-  /** The coordinator skips no marker as long as it sees the same leaders. */
+  /**
+   * Writes markers through an empty transaction, and fails if a leader changed meanwhile. The
+   * coordinator skips no marker as long as it sees the same leaders.
+   */
   private void writeMarkers(
       CoordinatorRequests requests, Set<Partition> partitions, boolean hasGroup, boolean commits) {
     var producer = requests.init();
@@ -241,7 +251,10 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     unfinishedCommit = null;
   }
 
-  /** Keeps the connection while the same broker coordinates, because a login can take long. */
+  /**
+   * Connects to the transaction coordinator. The connection is reused while the coordinator is
+   * unchanged, because a login can be slow.
+   */
   private CoordinatorRequests connect(Duration timeout) {
     int id =
         describe(timeout)
@@ -275,7 +288,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     return broker.requestsFor(transactionalId(), properties.worker().timeouts().transaction());
   }
 
-  /** For calls that need replicas in sync. */
+  /** Runs a request that requires in-sync replicas, and checks for missing replicas if it fails. */
   private <T> T write(Supplier<T> request) {
     try {
       return call(null, limit -> request.get());
@@ -288,7 +301,9 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   }
 
   /**
-   * @param timeout null for a call that the worker cannot do without
+   * Runs a request and classifies its failure.
+   *
+   * @param timeout null for an essential call, which uses the default timeout
    */
   private <T> T call(Duration timeout, Function<Duration, T> request) {
     try {
@@ -306,7 +321,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
           FailureKind.TRANSPORT_LOST, whyNoMarkers().orElseThrow(), unsupported);
     } catch (RuntimeException failure) {
       closeCoordinator();
-      // A login that outlasts a short call serves the next one.
+      // Keep the admin client after a short call times out, so that a slow login can complete for
+      // the next call.
       if (timeout == null || !KafkaErrorClassifier.isTimeout(failure)) {
         // The next attempt gets new metadata, and reads the credentials again.
         disconnect();

@@ -8,7 +8,10 @@ import io.hamstring.recovery.runtime.ProcessorPreparation;
 import io.hamstring.stage.StageProcessor;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** The clients of a program that uses the library. It prepares the processor before each join. */
+/**
+ * Creates the Kafka clients of an application that uses the library, and prepares the processor
+ * before each group join.
+ */
 final class LibraryClientFactory extends KafkaClientFactory {
 
   private final StageProcessor<?> processor;

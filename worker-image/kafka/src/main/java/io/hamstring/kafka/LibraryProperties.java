@@ -19,9 +19,9 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * Turns a program's client properties into settings. Each one takes effect or is refused by name. A
- * refused property does not stop the start, because programs share their properties with other
- * clients.
+ * Converts an application's client properties to worker settings. Each property either takes effect
+ * or is reported as refused. A refused property does not prevent startup, because applications
+ * share their properties with other clients.
  */
 final class LibraryProperties {
 
@@ -36,7 +36,7 @@ final class LibraryProperties {
           "enable.idempotence", "true",
           "isolation.level", "read_committed");
 
-  /** The properties that no setting has taken yet. */
+  /** The properties that have not been converted to a setting yet. */
   private final Map<String, String> remaining;
 
   private final List<String> problems = new ArrayList<>();
@@ -97,7 +97,7 @@ final class LibraryProperties {
   private Timeouts takeTimeouts(Duration shutdown) {
     var defaults = Timeouts.DEFAULT;
     var transaction = takeMillis("transaction.timeout.ms", defaults.transaction());
-    // The same proportion as between the defaults.
+    // Two thirds of the transaction timeout, the same ratio as between the defaults.
     var defaultDelivery = transaction.multipliedBy(2).dividedBy(3);
     var delivery = takeMillis("delivery.timeout.ms", defaultDelivery);
     if (delivery.compareTo(transaction) >= 0) {
@@ -140,7 +140,10 @@ final class LibraryProperties {
         "", value == null ? Map.of() : Map.of(name, value.toLowerCase(Locale.ROOT)), problems);
   }
 
-  /** Names that no client knows belong to plug-ins, so each client gets them. */
+  /**
+   * The properties for one client. Names that no client knows belong to plug-ins, so they are
+   * passed to every client.
+   */
   private Map<String, String> forClient(Set<String> ownNames, Set<String> otherNames) {
     var own = new TreeMap<>(remaining);
     own.keySet().removeIf(name -> otherNames.contains(name) && !ownNames.contains(name));

@@ -11,7 +11,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Instant;
 
-/** Creates the loop for each start of a processor. To the brokers, each is a restarted program. */
+/**
+ * Creates the processing loop for each start of a processor. The brokers see each start as a
+ * restarted application.
+ */
 record LibraryRuns(
     WorkerSettings settings,
     StageProcessor<?> processor,

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Checks that the bootstrap servers speak Kafka's protocol without TLS. A client takes the first
- * four bytes of any other answer for a length, and runs out of memory. Used by one thread at a
- * time.
+ * Checks that the bootstrap servers speak Kafka's protocol without TLS. A Kafka client would
+ * interpret the first four bytes of any other protocol's response as a length, and run out of
+ * memory. Used by one thread at a time.
  */
 final class ListenerCheck {
 
@@ -29,14 +29,17 @@ final class ListenerCheck {
   private static final int HEADER_LENGTH = 10;
   private static final Pattern ADDRESS = Pattern.compile("(.*://)?(?<host>.+):(?<port>\\d+)");
 
-  /** The line ends make an HTTP server answer. */
+  /** The trailing line breaks make an HTTP server respond. */
   private static final byte[] CLIENT_ID = "hamstring\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** Brokers have the same listener on the same port, so one answer is enough for each. */
+  /**
+   * The ports already verified. Brokers use the same listener on the same port, so one response per
+   * port is enough.
+   */
   private final Set<Integer> goodPorts = new HashSet<>();
 
   /**
-   * Checks the servers of a client without TLS. Those that do not answer are left to the client.
+   * Checks the bootstrap servers of a client without TLS, ignoring those that do not respond.
    *
    * @throws KafkaCallException if one of them speaks another protocol
    */

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows whether TLS and SASL fit into the {@link ConnectTimeouts}. If not, new clients get Kafka's
- * own limits. They do not get them always, because a client that waits for a lost node learns of
- * new leaders late. Thread-safe.
+ * Tracks whether the TLS and SASL handshakes complete within the {@link ConnectTimeouts}. If not,
+ * new clients use Kafka's longer defaults. These are not used all the time, because a client
+ * waiting for a lost node is slow to discover new leaders. Thread-safe.
  */
 final class LoginSpeed {
   private static final Logger LOG = LoggerFactory.getLogger(LoginSpeed.class);
@@ -31,7 +31,8 @@ final class LoginSpeed {
   }
 
   /**
-   * Tries all brokers with the short limits. An outage looks like a slow login until it is over.
+   * Connects to all brokers with the short timeouts. An outage is indistinguishable from a slow
+   * login until it ends.
    */
   void measure(ClientProperties properties) {
     var settings = properties.with(new LoginSpeed(false)).admin();

@@ -32,7 +32,7 @@ public final class LoopMeters implements LoopObserver {
 
   private record Pause(Partition partition, PauseReason reason) {}
 
-  /** Registers the meters, with the names of the worker that {@code report} describes as tags. */
+  /** Registers the meters, tagged with the identity of the worker that {@code report} describes. */
   public LoopMeters(MeterRegistry registry, WorkerReport report) {
     this.registry = registry;
     this.tags = tagsOf(report);

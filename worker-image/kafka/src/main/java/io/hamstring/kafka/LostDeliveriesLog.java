@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the remedy when a database falls behind Kafka. In a pipeline, the operator names it. */
+/**
+ * Logs the remedy when a database falls behind Kafka. In a pipeline, the operator reports the
+ * remedy instead.
+ */
 final class LostDeliveriesLog implements Consumer<WorkerReport> {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");

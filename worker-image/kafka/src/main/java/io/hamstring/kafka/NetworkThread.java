@@ -7,14 +7,14 @@ import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
- * Learns why the thread of a producer has ended. After an {@link Error}, the client only logs it,
- * and all later calls wait in vain. Thread-safe.
+ * Captures why a producer's network thread died. The client only logs an {@link Error} on that
+ * thread, and all later calls then wait in vain. Thread-safe.
  */
 final class NetworkThread {
 
   private volatile Throwable failure;
 
-  /** Call it on the thread that has just created the producer. */
+  /** Must be called on the thread that has just created the producer. */
   NetworkThread(String clientId) {
     var name = KafkaProducer.NETWORK_THREAD_PREFIX + " | " + clientId;
     var threads = new Thread[2 * Thread.activeCount()];
@@ -35,7 +35,9 @@ final class NetworkThread {
         });
   }
 
-  /** Empty while the thread runs, and if it was not found. */
+  /**
+   * The error that killed the thread; empty while the thread is running, or if it was not found.
+   */
   Optional<Throwable> failure() {
     return Optional.ofNullable(failure);
   }

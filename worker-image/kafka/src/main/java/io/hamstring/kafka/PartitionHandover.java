@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets partitions with traffic for a new member of a group. Kafka may give it none or only idle
- * ones, so it could not show that it works.
+ * Obtains a partition with traffic for a worker in a canary trial. Kafka may assign the worker no
+ * partitions or only idle ones, in which case it could not prove that it works.
  *
- * <p>Kafka's assignors are sticky, so it removes the owner of a busy partition from the group.
- * These removals do not count as lost memberships.
+ * <p>Kafka's assignors are sticky, so this class removes the owner of a busy partition from the
+ * group. These removals do not count as lost memberships.
  *
  * @param admins creates a client for each call
  */
@@ -38,8 +38,8 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
   private static final Logger LOG = LoggerFactory.getLogger(PartitionHandover.class);
 
   /**
-   * For each partition of these topics, the sum of its committed offset and its end. It changes
-   * when records arrive or are committed. Empty if the brokers do not answer.
+   * For each partition of these topics, the sum of its committed offset and its end offset. The sum
+   * changes when records arrive or are committed. Empty if the brokers do not answer.
    */
   public Optional<Map<Partition, Long>> activity(List<String> topics) {
     return call(
@@ -63,8 +63,8 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
   }
 
   /**
-   * Removes the owner of a partition from the group, unless partitions are being moved already. It
-   * aborts its transaction and joins again, and by then the member without partitions has its own.
+   * Removes the owner of a partition from the group, unless a rebalance is in progress. The owner
+   * aborts its transaction and rejoins, by which time the new member has been assigned partitions.
    */
   public void removeOwnerOf(Partition partition) {
     call(

@@ -44,7 +44,10 @@ public record RecordSerde<K, V>(Serde<K> keySerde, Serde<V> valueSerde) {
     output.send(topic, keyBytes, valueBytes);
   }
 
-  /** Kafka has no public class for headers. */
+  /**
+   * Creates empty headers through a record, because Kafka has no public implementation of {@code
+   * Headers}.
+   */
   private static Headers newHeaders() {
     return new ProducerRecord<>("", null).headers();
   }

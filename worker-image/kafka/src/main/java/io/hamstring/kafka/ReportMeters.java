@@ -46,7 +46,7 @@ public final class ReportMeters {
     registerStateMetrics();
   }
 
-  /** Lets the meters show this report. */
+  /** Updates the meters from this report. */
   public void update(WorkerReport latest) {
     report = latest;
     partitions =
@@ -212,7 +212,10 @@ public final class ReportMeters {
         });
   }
 
-  /** A registry keeps the first meter of a name and tags, which would show an old report. */
+  /**
+   * Removes an earlier processor's meter, because a registry keeps the first meter with a given
+   * name and tags.
+   */
   private void removeEarlier(String name, String... more) {
     registry.find(PREFIX + name).tags(tags.and(more)).meters().forEach(registry::remove);
   }

@@ -6,12 +6,15 @@ import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 
 /**
- * Refuses a kafka-clients or SLF4J that cannot work. Frameworks such as Spring Boot choose their
- * own.
+ * Rejects incompatible versions of kafka-clients and SLF4J, which frameworks such as Spring Boot
+ * can override.
  */
 final class SupportedClient {
 
-  /** New in 4.1. A version number would not do, because distributions have their own. */
+  /**
+   * A class added in 4.1. Checking the version number would not work, because vendor distributions
+   * use their own.
+   */
   private static final String REQUIRED_CLASS = "org.apache.kafka.clients.consumer.CloseOptions";
 
   private SupportedClient() {}
@@ -38,7 +41,7 @@ final class SupportedClient {
           "ExactlyOnceProcessor needs SLF4J 2, but kafka-clients or another library has brought 1.7; add a dependency on org.slf4j:slf4j-api:2.0.17",
           tooOld);
     }
-    // Warns now, and not at the first failure.
+    // Log any incompatibility now, rather than at the first failure.
     Linkage.problem();
   }
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
- * Collects the partitions that one transaction has written to. Used by the thread that sends; the
- * answers may come from another one.
+ * Collects the partitions that one transaction has written to. Used by the sending thread;
+ * acknowledgements can arrive on another thread.
  */
 final class TransactionWrites {
 
@@ -21,7 +21,10 @@ final class TransactionWrites {
   private final AtomicLong answers = new AtomicLong();
   private long sent;
 
-  /** Saves the look-up for all but the first record of a batch. For the client's own thread. */
+  /**
+   * Avoids the map lookup for all but the first record of a batch. Used by the client's network
+   * thread only.
+   */
   private RecordMetadata latest;
 
   void sending(String topic) {
@@ -29,7 +32,7 @@ final class TransactionWrites {
     sent++;
   }
 
-  /** The client acknowledges the records of a partition in their order. */
+  /** Records an acknowledgement. The client acknowledges each partition's records in order. */
   void acknowledged(RecordMetadata record) {
     if (latest == null
         || latest.partition() != record.partition()
@@ -54,7 +57,7 @@ final class TransactionWrites {
     firstOffsets.putIfAbsent(partition, UNACKNOWLEDGED);
   }
 
-  /** The topics in which records without an answer may be. */
+  /** The topics that may contain records for which no response has arrived. */
   Set<String> unansweredTopics() {
     return answers.get() < sent ? Set.copyOf(topics) : Set.of();
   }

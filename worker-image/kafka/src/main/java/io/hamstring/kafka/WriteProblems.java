@@ -12,13 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Remembers why writes are slow or fail, from one producer to the next. Thread-safe. */
+/** Tracks why writes are slow or failing, across successive producers. Thread-safe. */
 final class WriteProblems {
 
   /** Longer than a failed transaction and its recovery, so that a lasting problem does not flap. */
   private static final Duration FAILURE_VALID_FOR = Duration.ofMinutes(2);
 
-  /** The client's own metric adds up to a minute. */
+  /**
+   * How long throttling is reported. The client's own metric window extends this by up to a minute.
+   */
   private static final Duration THROTTLING_VALID_FOR = Duration.ofSeconds(45);
 
   private final Supplier<Optional<String>> missingReplicas;
@@ -41,7 +43,7 @@ final class WriteProblems {
         .toList();
   }
 
-  /** Takes the longest recent delay by a quota, which is NaN if nothing was sent. */
+  /** Records the longest recent quota throttle time, which is NaN if nothing was sent. */
   void throttledFor(double millis) {
     if (millis > 0) {
       observe(
@@ -52,7 +54,8 @@ final class WriteProblems {
   }
 
   /**
-   * Asks the brokers for the cause, because the client reports only that its retries took too long.
+   * Checks for missing in-sync replicas after a write timed out, because the client reports only
+   * that its retries took too long.
    */
   void timedOut() {
     missingReplicas
@@ -60,7 +63,10 @@ final class WriteProblems {
         .ifPresent(detail -> observe(Kind.TOO_FEW_IN_SYNC_REPLICAS, detail, FAILURE_VALID_FOR));
   }
 
-  /** Tells a broker's refusal from an outage, which have the same recovery. */
+  /**
+   * Distinguishes a transaction that a broker rejected from an outage, because both have the same
+   * recovery.
+   */
   void transactionFailed(KafkaCallException failure) {
     boolean looksLikeOutage =
         failure.kind() == FailureKind.TRANSPORT_LOST

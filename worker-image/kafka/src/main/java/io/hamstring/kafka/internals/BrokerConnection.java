@@ -31,8 +31,8 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * A connection to one broker, for requests that Kafka's clients do not offer. It has their TLS and
- * SASL, and throws {@link KafkaException} like them. Not thread-safe.
+ * A direct connection to one broker, for requests that Kafka's clients do not support. It uses the
+ * same TLS and SASL settings, and likewise throws {@link KafkaException}. Not thread-safe.
  */
 public final class BrokerConnection implements AutoCloseable {
 
@@ -53,8 +53,10 @@ public final class BrokerConnection implements AutoCloseable {
   private ApiVersionsResponseData supported;
 
   /**
-   * @param settings those of an admin client
-   * @param timeout for all requests together
+   * Creates the connection, which is opened on first use.
+   *
+   * @param settings the admin client configuration
+   * @param timeout the total time for all requests
    */
   public BrokerConnection(Map<String, Object> settings, Node broker, Duration timeout) {
     var config = new AdminClientConfig(settings);
@@ -64,7 +66,10 @@ public final class BrokerConnection implements AutoCloseable {
     this.selector = newSelector(config, metrics);
   }
 
-  /** By reflection, because the parameter {@code LogContext} has another package since 4.4. */
+  /**
+   * Creates the selector by reflection, because its {@code LogContext} parameter moved to another
+   * package in 4.4.
+   */
   private static Selector newSelector(AbstractConfig config, Metrics metrics) {
     try {
       var createChannels =
@@ -87,7 +92,7 @@ public final class BrokerConnection implements AutoCloseable {
     }
   }
 
-  /** Whether it leads to this broker, and has not been closed since its last use. */
+  /** Whether this connection leads to the given broker and is still open. */
   public boolean reaches(int brokerId, Duration timeout) {
     if (broker.id() != brokerId || supported == null) {
       return false;
@@ -101,7 +106,7 @@ public final class BrokerConnection implements AutoCloseable {
     }
   }
 
-  /** Gives the next requests this much time together. */
+  /** Sets the total time for the following requests. */
   public void restartTimeout(Duration timeout) {
     deadline = System.nanoTime() + timeout.toNanos();
   }

@@ -12,28 +12,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the pauses grow between the requests that a producer repeats to its coordinators. The client
- * always sleeps for {@code retry.backoff.ms} there. That must be short, because most transactions
- * have to wait for the previous one, but then it floods a coordinator that is loading.
+ * Adds an increasing backoff to a producer's retries of coordinator requests. The client always
+ * sleeps for {@code retry.backoff.ms} between them. That value must be short, because most
+ * transactions have to wait for the previous one, but a short backoff floods a coordinator that is
+ * loading.
  *
  * <p>Kafka has no setting for this, so this class wraps the private clock on which the producer's
- * network thread sleeps. If that fails, the pauses stay constant. Thread-safe.
+ * network thread sleeps. If that fails, the backoff stays constant. Thread-safe.
  */
 public final class CoordinatorBackOff {
 
   private static final Logger LOG = LoggerFactory.getLogger(CoordinatorBackOff.class);
 
-  /** A pause is this part of all earlier ones, which limits how much longer a wait can get. */
+  /**
+   * Each pause is the sum of all earlier pauses divided by this value, which bounds the added
+   * delay.
+   */
   private static final int PART_OF_WAIT = 8;
 
-  /** The client's default back-off. */
+  /** The longest pause, equal to the client's default {@code retry.backoff.ms}. */
   private static final long MAX_MILLIS = 100;
 
   private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
   private final AtomicLong waitedMillis = new AtomicLong();
 
-  /** Takes effect for all later calls of the producer. */
+  /** Installs the backoff for all later calls of the producer. */
   public CoordinatorBackOff(Producer<?, ?> producer) {
     try {
       var sender = field(producer, "sender").get(producer);
@@ -54,7 +58,7 @@ public final class CoordinatorBackOff {
     }
   }
 
-  /** Begins with short pauses again. */
+  /** Resets the backoff to its shortest pause. */
   public void reset() {
     waitedMillis.set(0);
   }

@@ -30,15 +30,18 @@ import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
 import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
 
 /**
- * The requests of a transaction without records, to the broker that coordinates it. Kafka's
- * producer cannot add a partition to a transaction without writing to it. The protocol can, with
- * the producer's own permissions.
+ * Sends the requests of a transaction without records to its coordinator. Kafka's producer cannot
+ * add a partition to a transaction without writing to it, but the protocol allows this with the
+ * producer's own permissions.
  *
- * <p>Do not call methods that the collections of Kafka's messages inherit, such as {@code add}:
- * their parameters have another package since 4.3.
+ * <p>Do not call inherited methods such as {@code add} on the collections in Kafka's message
+ * classes, because their parameter types moved to another package in 4.3.
  */
 public final class CoordinatorRequests {
-  /** Later versions belong to transactions whose partitions only brokers can add. */
+  /**
+   * The highest usable request version. With later versions, only brokers can add partitions to a
+   * transaction.
+   */
   private static final short TRANSACTION_VERSION = 3;
 
   private static final int INIT_VERSION = 4;
@@ -132,8 +135,8 @@ public final class CoordinatorRequests {
   }
 
   /**
-   * The leaders that the coordinator sees. Deleted partitions are left out. It fails if a partition
-   * has no leader.
+   * The leader epochs according to the coordinator, omitting deleted partitions. Fails if a
+   * partition has no leader.
    */
   public Map<Partition, LeaderEpoch> requireLeaders(Set<Partition> partitions) {
     var topics = metadata(partitions.stream().map(Partition::topic).collect(Collectors.toSet()));
@@ -160,7 +163,10 @@ public final class CoordinatorRequests {
     return epochs;
   }
 
-  /** Includes offline partitions, because their epochs also expose a stale leader. */
+  /**
+   * The leader epochs of these topics, including offline partitions, whose epochs also expose a
+   * stale leader.
+   */
   Map<Partition, Integer> latestEpochs(Set<String> topics) {
     var epochs = new HashMap<Partition, Integer>();
     for (var topic : metadata(topics)) {
@@ -197,7 +203,7 @@ public final class CoordinatorRequests {
     findCoordinator(GROUP_KEY, group);
   }
 
-  /** The ID of the broker that coordinates the transactions. Each broker can answer this. */
+  /** The broker ID of the transaction coordinator. Any broker can answer this request. */
   public int findCoordinator() {
     return findCoordinator(TRANSACTION_KEY, transactionalId);
   }
@@ -210,7 +216,7 @@ public final class CoordinatorRequests {
     return response.nodeId();
   }
 
-  /** The connection's deadline ends the attempts. */
+  /** Retries a request while the coordinator is busy, until the connection's deadline. */
   private static void repeat(Supplier<Short> request) {
     while (!isAccepted(request.get())) {
       backOff();

@@ -7,7 +7,10 @@ import java.util.Set;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.ApiMessageType;
 
-/** Builds each of our own requests and reads an empty response to it, without a broker. */
+/**
+ * Builds each hand-written request and reads an empty response without a broker, to detect an
+ * incompatible kafka-clients version.
+ */
 final class DryRun {
   private static final String NAME = "dry-run";
 

@@ -8,9 +8,9 @@ import org.apache.kafka.common.protocol.Errors;
 public final class ErrorCodes {
   private ErrorCodes() {}
 
-  /** Null if the failure has no code, or one that says only that the operation failed. */
+  /** Classifies a failure. Returns null if it has no error code, or only a generic one. */
   public static FailureKind meaningOf(Throwable failure) {
-    // The producer keeps only the message of this code.
+    // For this error code, the producer throws a plain KafkaException that keeps only the message.
     if (failure.getClass() == KafkaException.class
         && String.valueOf(failure.getMessage())
             .contains(Errors.INVALID_TRANSACTION_TIMEOUT.message())) {

@@ -17,14 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the kernel close a client's quiet connections to a lost node within five seconds. Otherwise
- * each of them costs a request timeout at its next use, long after Kafka has chosen new leaders,
- * and these waits add up along a pipeline. A slow or throttling broker keeps its connections,
- * because its kernel answers the probes.
+ * Configures TCP keep-alive so that the kernel closes a client's idle connections to a lost node
+ * within five seconds. Otherwise each of them costs a request timeout at its next use, long after
+ * Kafka has chosen new leaders, and these waits add up along a pipeline. A slow or throttling
+ * broker keeps its connections, because its kernel answers the probes.
  *
- * <p>Kafka turns the probes on, but has no setting for their delay of two hours. A metrics reporter
- * is the one plug-in of all clients that can reach their sockets, by reading private fields. If
- * that fails, the client works without early probes. Public only because Kafka creates it.
+ * <p>Kafka enables keep-alive, but has no setting for its default delay of two hours. A metrics
+ * reporter is the only plug-in common to all clients that can reach their sockets, by reading
+ * private fields. If that fails, the client works without early probes. Public only because Kafka
+ * creates it.
  */
 public final class KeepAliveProbes implements MetricsReporter {
 
@@ -36,10 +37,13 @@ public final class KeepAliveProbes implements MetricsReporter {
 
   private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
-  /** The client's selector, from its constructor until it has its sensors. */
+  /** The client's selector while it is under construction, until its sensors exist. */
   private final AtomicReference<Selector> starting = new AtomicReference<>();
 
-  /** A selector adds {@code connection-count} when it is created, and more before it connects. */
+  /**
+   * Hooks into the selector, which registers {@code connection-count} during construction and
+   * further metrics before it connects.
+   */
   @Override
   public void metricChange(KafkaMetric metric) {
     try {
@@ -105,7 +109,8 @@ public final class KeepAliveProbes implements MetricsReporter {
       try {
         socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, INTERVAL_SECONDS);
         socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
-        // Setting it again would send a probe at once, and so use up the probes too early.
+        // Setting the idle time again would send a probe immediately, and use up the probes too
+        // early.
         if (socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE) != IDLE_SECONDS) {
           socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, IDLE_SECONDS);
         }

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows whether our own requests work with the program's kafka-clients, which may be newer than
- * this code. It uses no class of Kafka itself. Thread-safe.
+ * Tracks whether the hand-written protocol requests work with the application's kafka-clients,
+ * which may be newer than this code. This class references no Kafka class itself. Thread-safe.
  */
 public final class Linkage {
   private static final Logger LOG = LoggerFactory.getLogger(Linkage.class);
@@ -22,12 +22,18 @@ public final class Linkage {
 
   private Linkage() {}
 
-  /** Why the requests cannot be used, with the remedy. The first call finds out, and warns. */
+  /**
+   * Why the requests cannot be used, with the remedy. The first call runs the check and logs a
+   * warning if it fails.
+   */
   public static Optional<String> problem() {
     return Optional.ofNullable(problem);
   }
 
-  /** Turns the requests off. A real answer can reach code that the dry run has not. */
+  /**
+   * Disables the requests. Can also be called after the dry run, because a real response can reach
+   * code that the dry run did not.
+   */
   public static void failed(Throwable cause) {
     problem =
         "this version of kafka-clients cannot write missing transaction markers (%s); use kafka-clients 4.1 to 4.4"

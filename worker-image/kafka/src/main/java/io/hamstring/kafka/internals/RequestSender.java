@@ -5,6 +5,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /** Sends requests of Kafka's protocol to one broker. */
 @FunctionalInterface
 interface RequestSender {
-  /** Waits for the response. It uses the newest of these versions that the broker accepts. */
+  /**
+   * Sends a request and waits for the response, using the newest of these versions that the broker
+   * supports.
+   */
   ApiMessage send(ApiMessage request, int oldestVersion, int newestVersion);
 }

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run of a processing loop in a program, from its start until it has left its group. */
+/**
+ * One run of a processing loop in a library application, from its start until it has left its
+ * group.
+ */
 public final class LoopRun {
 
   private static final Logger LOG =
@@ -22,7 +25,10 @@ public final class LoopRun {
 
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
-  /** The program's meter registry or its log may block. */
+  /**
+   * Limits the wait for the final report, because the application's meter registry or logging may
+   * block.
+   */
   private static final Duration LAST_REPORT_LIMIT = Duration.ofSeconds(10);
 
   private final String name;
@@ -32,7 +38,10 @@ public final class LoopRun {
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile Thread thread;
 
-  /** Starts no thread yet. {@code reports} gets a report each second, and one at the end. */
+  /**
+   * Creates the run without starting a thread. {@code reports} receives a report every second, and
+   * one at the end.
+   */
   public LoopRun(
       String name,
       ProcessingLoop loop,
@@ -67,7 +76,8 @@ public final class LoopRun {
     try (workerThreads) {
       run();
     } finally {
-      // The last update follows the periodic ones, and precedes the meters of a successor.
+      // Publish the final report after the periodic ones, and before the next run registers its
+      // meters.
       CompletableFuture.runAsync(update, updates)
           .whenComplete((updated, thrown) -> updates.shutdown())
           .completeOnTimeout(null, LAST_REPORT_LIMIT.toMillis(), TimeUnit.MILLISECONDS)

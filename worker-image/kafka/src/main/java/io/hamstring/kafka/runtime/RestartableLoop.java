@@ -41,16 +41,17 @@ public final class RestartableLoop {
   private volatile Goal goal = Goal.STOPPED;
   private boolean isRunUsed;
 
-  /** Whether the thread of a run exists. It then follows each change of the goal. */
+  /** Whether a run's thread is alive. If so, that thread applies each change of {@link #goal}. */
   private boolean isActive;
 
   private OptionalLong closeDeadline = OptionalLong.empty();
 
   /**
-   * Starts nothing yet.
+   * Creates the first run without starting it.
    *
    * @param release runs once, when the last run has ended
-   * @param releaseLimit how long the listener of a failure waits for that
+   * @param releaseLimit after a failure, how long to wait for {@code release} before notifying the
+   *     listener
    */
   public RestartableLoop(
       Runs runs, Runnable release, Duration releaseLimit, Consumer<Throwable> failureListener)
@@ -90,14 +91,17 @@ public final class RestartableLoop {
     awaitEnd(System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
   }
 
-  /** A later call waits no longer than the first one. */
+  /** Closes the processor. A repeated call never waits beyond the first call's deadline. */
   public void close(Duration timeout) {
     if (closeRun(timeout)) {
       release.run();
     }
   }
 
-  /** Returns whether the caller has to release, because no thread will. */
+  /**
+   * Stops the run. Returns whether the caller must release the resources, because no run thread
+   * will.
+   */
   private synchronized boolean closeRun(Duration timeout) {
     boolean mustRelease = goal != Goal.CLOSED && !isActive;
     goal = Goal.CLOSED;
@@ -124,7 +128,10 @@ public final class RestartableLoop {
     }
   }
 
-  /** The user's code runs outside the lock, because it may end the program. */
+  /**
+   * Handles the end of a run. The user's code is called outside the lock, because it may exit the
+   * application.
+   */
   private void runEnded() {
     if (followGoal() == Goal.CLOSED) {
       try {
@@ -140,7 +147,10 @@ public final class RestartableLoop {
     }
   }
 
-  /** A call that hangs may hold a lock that the processor's {@code close} needs. */
+  /**
+   * Releases the resources on another thread with a time limit, because a hanging call may hold a
+   * lock that the processor's {@code close} requires.
+   */
   private void releaseAfterFailure() {
     var releasing = new Thread(release, Thread.currentThread().getName() + "-close");
     releasing.setDaemon(true);

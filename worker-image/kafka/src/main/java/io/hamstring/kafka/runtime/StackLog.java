@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
- * Logs the stacks of long calls on a thread of its own, because such a call may block the log's
- * output. While one entry waits for the output, only the latest further one is kept.
+ * Logs the stack traces of long calls on a separate thread, because the long call may be blocking
+ * the log output. While one entry is being written, only the most recent further entry is queued.
  */
 public final class StackLog {
 
@@ -29,7 +29,7 @@ public final class StackLog {
     this.log = log;
   }
 
-  /** Returns at once. */
+  /** Queues the stack trace without blocking. */
   public void add(WorkerEvent.CallIsLong call) {
     var frames =
         call.stack().stream().map(frame -> "\n\tat " + frame).collect(Collectors.joining());

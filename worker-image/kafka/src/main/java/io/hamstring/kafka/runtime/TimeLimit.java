@@ -16,7 +16,8 @@ public final class TimeLimit {
   /**
    * Runs the call on the current thread.
    *
-   * @return false if it was interrupted after the limit; what it has thrown then is dropped
+   * @return false if the call was interrupted at the limit, in which case any exception is
+   *     discarded
    */
   public static boolean run(Duration limit, Runnable call) {
     var timeLimit = new TimeLimit();
