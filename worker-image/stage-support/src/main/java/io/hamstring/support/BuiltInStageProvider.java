@@ -32,7 +32,7 @@ public interface BuiltInStageProvider {
                 + " stage; use the standard worker image, or set className or config.sidecar");
   }
 
-  /** The stage types for which it creates processors. */
+  /** The stage types that this provider supports. */
   Set<StageType> types();
 
   /**
@@ -43,14 +43,14 @@ public interface BuiltInStageProvider {
   StageProcessor<?> create(Stage stage, StageEnvironment environment);
 
   /**
-   * Checks the settings of a stage as {@link #create} does. The operator calls it, so it loads no
-   * model and opens no file or connection.
+   * Checks the settings of a stage as {@link #create} does. The operator calls this method, so it
+   * must not load a model or open a file or connection.
    *
    * @throws InvalidSettingsException with every problem of the stage's settings
    */
   default void check(Stage stage) {}
 
-  /** Whether its processors write rows to the monitoring topics. */
+  /** Whether this provider's processors write rows to the monitoring topics. */
   default boolean writesMonitoringRows() {
     return false;
   }

@@ -6,12 +6,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Compares the heap with the container's memory limit. It reads the limit itself, because older
- * JDKs overlook it on kernels whose {@code /proc/cgroups} lacks controllers (JDK-8349988).
+ * Compares the heap with the container's memory limit. The limit is read directly, because older
+ * JDKs do not detect it on kernels whose {@code /proc/cgroups} lacks controllers (JDK-8349988).
  */
 public final class MemoryLimitCheck {
 
-  /** Later releases deprecate or lack {@code MaxRAM}, and all of them see the limit. */
+  /**
+   * The last Java release for which to recommend {@code MaxRAM}. Later releases deprecate or remove
+   * the option, and all of them detect the limit.
+   */
   private static final int LAST_WITH_MAX_RAM = 25;
 
   private static final String PROBLEM =

@@ -11,7 +11,7 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Sets up TLS for a server whose certificate comes from a private authority. */
+/** Sets up TLS for a server whose certificate comes from a private CA. */
 public final class TrustedCertificates {
 
   private TrustedCertificates() {}

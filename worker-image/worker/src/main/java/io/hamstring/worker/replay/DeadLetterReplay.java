@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a worker process dead letters of its stage again. The dead-letter topic becomes one more
- * input of the stage's group, so each of them is processed exactly once like any record, and
- * nothing is written to an input topic.
+ * Lets a worker reprocess its stage's dead letters. The dead-letter topic becomes an additional
+ * input of the stage's group, so each dead letter is processed exactly once like any other record,
+ * and nothing is written to an input topic.
  */
 public final class DeadLetterReplay {
 
@@ -37,7 +37,7 @@ public final class DeadLetterReplay {
   private final Instant since;
   private final boolean isRefused;
 
-  /** Null if the worker processes no dead letters. */
+  /** The dead letters to reprocess, or null if there are none. */
   private final DeadLetterRange range;
 
   private final Set<String> withoutBody = new ConcurrentSkipListSet<>();
@@ -45,7 +45,7 @@ public final class DeadLetterReplay {
   /**
    * Creates the replay of a worker, which may have nothing to do.
    *
-   * @param requested what the operator asks for
+   * @param requested the range that the operator has requested, if any
    */
   public DeadLetterReplay(
       WorkerSettings settings,
@@ -54,7 +54,8 @@ public final class DeadLetterReplay {
       Instant now) {
     this.settings = settings;
     this.since = now;
-    // State belongs to an input partition, and a dead letter is in another one.
+    // Stateful stages cannot replay dead letters, because state belongs to an input partition and a
+    // dead letter is in a different partition.
     this.isRefused =
         requested.isPresent() && (processor.initialState() != null || processor.lookBack() > 0);
     this.range = isRefused || topic() == null ? null : requested.orElse(null);
@@ -74,12 +75,12 @@ public final class DeadLetterReplay {
                 .toList());
   }
 
-  /** The consumer for the worker's loop. */
+  /** Wraps the loop's consumer so that it returns only the dead letters to reprocess. */
   public ConsumerClient decorate(ConsumerClient consumer) {
     return range == null ? consumer : new FilteringConsumer(consumer, this::filter);
   }
 
-  /** What the operator has to know. Safe to call from any thread. */
+  /** The replay problems to report to the operator. Safe to call from any thread. */
   public List<WorkerProblem> problems() {
     if (isRefused) {
       return List.of(
@@ -94,7 +95,10 @@ public final class DeadLetterReplay {
                 since));
   }
 
-  /** No position passes the end of the range, so the next replay begins there. */
+  /**
+   * Filters the dead letters in a poll. Positions are capped at the end of the range, so that the
+   * next replay begins there.
+   */
   PollResult filter(PollResult polled) {
     var records = new HashMap<>(polled.records());
     records.replaceAll(
@@ -133,9 +137,9 @@ public final class DeadLetterReplay {
   }
 
   /**
-   * What a replay of a dead letter gives as {@link InputRecord#firstTopic()}.
+   * The value that {@link InputRecord#firstTopic()} returns when this dead letter is replayed.
    *
-   * @param headers all headers of the dead letter, in their order
+   * @param headers all headers of the dead letter, in order
    */
   public static Optional<String> firstTopic(WorkerSettings settings, List<RecordHeader> headers) {
     return ReplayedRecord.firstTopicOf(headers, settings.stage());
@@ -145,7 +149,7 @@ public final class DeadLetterReplay {
    * Whether a dead letter is from this stage. Several stages and pipelines may share a dead-letter
    * topic, and even their input.
    *
-   * @param headers returns the text of the last header with a name, or an empty text
+   * @param headers returns the value of the last header with a given name, or an empty string
    */
   public static boolean isOfStage(WorkerSettings settings, UnaryOperator<String> headers) {
     var stage = settings.stage();
@@ -153,8 +157,8 @@ public final class DeadLetterReplay {
     if (!stage.inputs().contains(source) && !source.equals(stage.onPoison().deadLetterTopic())) {
       return false;
     }
-    // The group outlives a rename, and the names outlive a change of the group. Earlier releases
-    // write neither the group nor the pipeline.
+    // Match either the group, which survives a rename, or the names, which survive a change of
+    // group. Earlier releases write neither the group nor the pipeline header.
     var pipeline = headers.apply(DeadLetterHeaders.PIPELINE);
     return headers.apply(DeadLetterHeaders.GROUP).equals(stage.group())
         || headers.apply(DeadLetterHeaders.STAGE).equals(stage.name())

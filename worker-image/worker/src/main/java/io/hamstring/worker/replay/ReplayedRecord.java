@@ -36,8 +36,9 @@ record ReplayedRecord(
   }
 
   /**
-   * A record that has failed in a replay has the dead-letter topic as its place. Workers before
-   * 0.4.0 did not name its first topic, which is then known only if the stage has one input.
+   * The input topic from which the record originally came. The topic header of a record that failed
+   * during a replay contains the dead-letter topic. Workers before 0.4.0 did not record the first
+   * topic, which is then known only if the stage has a single input.
    */
   static Optional<String> firstTopicOf(List<RecordHeader> headers, WorkerSettings.Stage stage) {
     var inputs = stage.inputs();
@@ -49,7 +50,10 @@ record ReplayedRecord(
         .or(() -> inputs.size() == 1 ? Optional.of(inputs.get(0)) : Optional.empty());
   }
 
-  /** A header before those of this dead letter has come with the record, from another stage. */
+  /**
+   * Reads a header added by this dead letter. Earlier headers of the same name came with the record
+   * from another stage, and are ignored.
+   */
   private static Optional<String> added(List<RecordHeader> headers, String name) {
     return headers.subList(firstAdded(headers), headers.size()).stream()
         .filter(header -> header.name().equals(name) && header.value() != null)

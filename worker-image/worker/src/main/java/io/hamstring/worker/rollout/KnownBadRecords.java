@@ -16,7 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class KnownBadRecords {
 
-  /** Bad records often arrive in bursts, and the proven version has seen only the first. */
+  /**
+   * The number of offsets in a range. Bad records often arrive in bursts, and the proven version
+   * has seen only the first.
+   */
   private static final int RANGE_LENGTH = 100;
 
   private record Range(long start, long end) {}
@@ -25,7 +28,7 @@ final class KnownBadRecords {
   private final Map<Partition, Range> ranges = new ConcurrentHashMap<>();
 
   /**
-   * @param deadLetterTopic the stage's own, which it reads during a replay; or null
+   * @param deadLetterTopic the stage's dead-letter topic, which it reads during a replay; or null
    */
   KnownBadRecords(String deadLetterTopic) {
     this.deadLetterTopic = deadLetterTopic;
@@ -47,7 +50,7 @@ final class KnownBadRecords {
     }
   }
 
-  /** Thread-safe. */
+  /** Whether the record at this offset is known to be bad. Thread-safe. */
   boolean contains(Partition partition, long offset) {
     var range = ranges.get(partition);
     return partition.topic().equals(deadLetterTopic)

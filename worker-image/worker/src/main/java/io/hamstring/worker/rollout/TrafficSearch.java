@@ -9,15 +9,21 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Watches the whole group while a worker on trial has no records. Either nothing flows anywhere, or
- * the worker needs a partition of another member.
+ * Watches the whole group while a worker in a canary trial has no records. Either the stage has no
+ * traffic at all, or the worker must take over a busy partition from another member.
  */
 final class TrafficSearch {
 
-  /** Longer than a heartbeat interval, after which a new member has its partitions. */
+  /**
+   * The interval between traffic samples. It is longer than the heartbeat interval, within which a
+   * new member receives its partitions.
+   */
   private static final Duration QUIET_TIME = Duration.ofSeconds(7);
 
-  /** The assignor decides who gets a partition, so one handover may not be enough. */
+  /**
+   * The handovers to try before slowing down. One may not be enough, because the assignor decides
+   * which member gets the partition.
+   */
   private static final int QUICK_HANDOVERS = 4;
 
   private static final Duration SLOW_HANDOVER_DELAY = Duration.ofMinutes(10);
@@ -35,12 +41,15 @@ final class TrafficSearch {
     this.activity = activity;
   }
 
-  /** Whether nothing flows, or the assignor keeps all traffic from this worker. */
+  /**
+   * Whether the stage has no traffic, or the assignor keeps all busy partitions away from this
+   * worker.
+   */
   boolean hasGivenUp() {
     return hasGivenUp;
   }
 
-  /** The worker has records, or is not in its group. */
+  /** Pauses the search, for example because the worker has records or is not in its group. */
   void interrupt() {
     earlier = null;
     busySince = null;
@@ -54,7 +63,7 @@ final class TrafficSearch {
   /**
    * Returns the partition that the worker should take from its owner now.
    *
-   * @param hasOwnTraffic whether its own partitions have had records lately
+   * @param hasOwnTraffic whether the worker's own partitions have had records recently
    */
   Optional<Partition> update(WorkerReport report, boolean hasOwnTraffic, Duration now) {
     if (now.minus(earlierAt).compareTo(QUIET_TIME) < 0 && (earlier != null || hasNoAnswer)) {
@@ -89,7 +98,10 @@ final class TrafficSearch {
     return handover(busy.get(0), own.isEmpty(), now);
   }
 
-  /** A worker that has partitions waits longer, because its own records may still come. */
+  /**
+   * Returns the busy partition if a handover is due. A worker that already has partitions waits
+   * longer, because they may still receive records.
+   */
   private Optional<Partition> handover(Partition busy, boolean hasNoPartitions, Duration now) {
     var delay = hasNoPartitions && handovers == 0 ? QUIET_TIME : QUIET_TIME.multipliedBy(2);
     if (handovers >= QUICK_HANDOVERS) {

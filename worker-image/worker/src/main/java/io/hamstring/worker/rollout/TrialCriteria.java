@@ -32,7 +32,8 @@ record TrialCriteria(
    */
   static TrialCriteria of(String version, RolloutState rollout, Optional<FailedRecord> failed) {
     var policy = rollout.policy();
-    // A version that a later one is replacing is never excused, unless it is the proven one.
+    // A version that is being replaced by a newer one is never excused, unless it is the proven
+    // version.
     var isJudged = policy.flags().contains(Flag.JUDGED) && !rollout.proven().equals(version);
     var verdict =
         failed

@@ -27,7 +27,7 @@ final class VersionProof {
 
   private static final Duration WITH_TRAFFIC = Duration.ofSeconds(30);
 
-  /** A longer pause between two commits is no time with traffic. */
+  /** At most this much of the gap between two commits counts as time with traffic. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(7);
 
   private static final Duration MAX_TROUBLE = Duration.ofSeconds(5);
@@ -35,7 +35,10 @@ final class VersionProof {
   /** How long records may wait for a commit, unless slow batches are normal. */
   private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
-  /** If a worker meets these with records, they are more likely its own than the cluster's. */
+  /**
+   * Failures that are more likely caused by the worker's version than by the cluster, if the worker
+   * has had records.
+   */
   private static final Set<FailureKind> OWN_FAILURES =
       Set.of(
           FailureKind.NOT_AUTHORIZED,
@@ -44,9 +47,9 @@ final class VersionProof {
           FailureKind.PROCESSOR_UNAVAILABLE);
 
   /**
-   * The records of a partition that wait for the commit that follows this offset.
+   * Records in a partition that are waiting for the next commit after offset {@code committed}.
    *
-   * @param time how long they have waited, without recoveries and restores
+   * @param time how long they have waited, excluding recoveries and restores
    */
   private record Wait(long committed, Duration since, Duration time) {}
 
@@ -75,7 +78,7 @@ final class VersionProof {
   private boolean isWorking;
   private boolean isProven;
 
-  // Each is null until it applies.
+  // Each of these times is null until the event has occurred.
   private Duration committedAt;
   private Duration trafficSince;
   private Duration trialStart;
@@ -99,7 +102,7 @@ final class VersionProof {
     return committedAt != null && committedAt.compareTo(time) >= 0;
   }
 
-  /** Forgets the attempt that has failed. */
+  /** Resets the evidence after a failed attempt. */
   void startAgain() {
     waits.clear();
     hasHadRecords = false;
@@ -120,7 +123,9 @@ final class VersionProof {
     trafficTime = Duration.ZERO;
   }
 
-  /** Returns how the version has failed at records, if it has. */
+  /**
+   * Evaluates a report, and returns the failure if the version has failed while processing records.
+   */
   Optional<Failure> update(
       WorkerReport report, TrialCriteria criteria, KnownBadRecords knownBad, Duration now) {
     var elapsed = now.minus(updatedAt);
@@ -199,13 +204,19 @@ final class VersionProof {
         .findFirst();
   }
 
-  /** Any version would have to wait for that, and so do the restores of the other partitions. */
+  /**
+   * Whether a slow state restore is in progress. It would delay any version, and also delays the
+   * restores of the other partitions.
+   */
   private static boolean isRestoring(WorkerReport report) {
     return report.partitions().stream()
         .anyMatch(one -> one.waiting() != null && one.waiting().cause() == WaitCause.STATE_RESTORE);
   }
 
-  /** A person decides about state that does not match, whichever version runs. */
+  /**
+   * Whether the partition has records for the version to process. A state mismatch does not count,
+   * because it requires a user's decision whichever version runs.
+   */
   private static boolean hasRecords(PartitionReport partition) {
     var cause = partition.waiting() == null ? null : partition.waiting().cause();
     return cause != WaitCause.STATE_MISMATCH
@@ -234,7 +245,8 @@ final class VersionProof {
   }
 
   /**
-   * The blocked partitions, if the version has outputs and fails about as rarely as the proven one.
+   * The blocked partitions that are tolerated: all of them if the version produces output and fails
+   * about as rarely as the proven version, otherwise none.
    */
   private List<PartitionReport> toleratedFailures(
       List<PartitionReport> busy, TrialCriteria criteria) {
@@ -256,7 +268,9 @@ final class VersionProof {
     return new Partition(report.topic(), report.partition());
   }
 
-  /** Whether a rebalance or a recovery has taken away records on which the version may hang. */
+  /**
+   * Whether a rebalance or a recovery took away records on which the version may have been hanging.
+   */
   private boolean hasLostLongWait(WorkerReport report, Duration now) {
     var lost = new HashMap<>(waits);
     report.partitions().stream()
@@ -283,7 +297,10 @@ final class VersionProof {
     return waits.values().stream().map(Wait::time).max(Duration::compareTo).orElse(Duration.ZERO);
   }
 
-  /** Partitions take turns, so each may wait for one batch of every other. */
+  /**
+   * How long records can wait for a commit. Partitions are processed in turn, so each may wait for
+   * one batch of every other.
+   */
   private Duration commitTimeout(WorkerReport report, Duration provenBatch) {
     var ownBatch = report.latencies() == null ? Duration.ZERO : report.latencies().batchP99();
     var slowest = Collections.max(List.of(provenBatch, ownBatch.multipliedBy(waits.size())));

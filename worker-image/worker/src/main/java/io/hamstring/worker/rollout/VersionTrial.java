@@ -22,17 +22,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The trial of a worker whose version is not proven. Kubernetes ends an old pod when this one is
- * ready. So it is ready only with {@linkplain VersionProof proof}, or if the version has never
- * failed and no records are there to try it. After a failure, the worker leaves its partitions to
- * the old workers and tries again later. One thread calls {@link #update}; any thread may call the
- * other methods.
+ * The canary trial of a worker whose version is not proven. Kubernetes terminates an old pod once
+ * this pod is ready, so the worker becomes ready only with {@linkplain VersionProof proof}, or if
+ * the version has never failed and there are no records to test it with. After a failure, the
+ * worker releases its partitions to the old workers and retries later. One thread calls {@link
+ * #update}; any thread may call the other methods.
  *
- * <p>It runs in the worker, so that it also holds while the operator is down.
+ * <p>The trial runs in the worker, so that it also protects the stage while the operator is down.
  */
 public final class VersionTrial {
 
-  /** A worker without records delays none, and its sidecar may still be starting. */
+  /**
+   * How long a recovery can last before it is reported as a trial failure. A worker without
+   * partitions delays no records, and its sidecar may still be starting.
+   */
   private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(25);
 
   /** The backoff before a retrial doubles with each failure. */
@@ -45,13 +48,13 @@ public final class VersionTrial {
 
   private static final int REPORTED_HANDOVERS = 16;
 
-  /** Waiting does not end these failures. */
+  /** Failures that require manual intervention, and are therefore reported immediately. */
   private static final Set<FailureKind> NEED_A_PERSON =
       Set.of(FailureKind.NOT_AUTHORIZED, FailureKind.MISCONFIGURED);
 
   private static final Logger LOG = LoggerFactory.getLogger(VersionTrial.class);
 
-  /** What a trial does to its worker. */
+  /** The operations that a trial performs on its worker. */
   public interface Worker {
 
     void assignRole(WorkerRole role);
@@ -62,7 +65,7 @@ public final class VersionTrial {
      */
     Optional<Map<Partition, Long>> activity();
 
-    /** Takes a partition from the member that has it. */
+    /** Takes a partition from its current owner. */
     void takeOver(Partition partition);
   }
 
@@ -128,10 +131,11 @@ public final class VersionTrial {
     return isPassed ? extensions : extensions.withFailedRecord(failedRecord);
   }
 
-  /** Takes the next step. {@code now} is the monotonic time since the trial began. */
+  /** Advances the trial. {@code now} is the monotonic time since the trial began. */
   public void update(WorkerReport report, RolloutState rollout, Duration now) {
     var isAlone = rollout.policy().is(Flag.ALONE, version);
-    // Files that cannot be read name no version, and that proves nothing.
+    // Require an exact match: unreadable rollout files yield an empty version, which proves
+    // nothing.
     if (rollout.accepted().equals(version)) {
       pass();
     } else if (now.compareTo(backoffUntil) < 0 && !isAlone) {
@@ -172,7 +176,10 @@ public final class VersionTrial {
     }
   }
 
-  /** Unlike a failure at records, this one is over when the worker has joined. */
+  /**
+   * Reports a recovery that keeps the worker out of its group. Unlike a record failure, this
+   * failure clears as soon as the recovery ends.
+   */
   private void checkJoin(WorkerReport report, Duration now) {
     var recovery = report.recovery();
     if (recovery == null) {

@@ -35,17 +35,17 @@ final class TrialRunner implements AutoCloseable {
   private final ProcessingLoop loop;
   private final WorkerThreads threads;
 
-  // Both are null if the version needs no trial.
+  // The trial and its thread are both null if the version requires no trial.
   private final VersionTrial trial;
   private final ScheduledExecutorService thread;
 
   private final long startedAt = System.nanoTime();
 
-  // Only the trial's thread uses them.
+  // The cached rollout state and its read time. Used by the trial's thread only.
   private RolloutState rollout;
   private Duration rolloutReadAt;
 
-  /** Call it before the loop runs. */
+  /** Starts the trial if one is required. Must be called before the loop runs. */
   TrialRunner(
       PodEnvironment pod,
       WorkerSettings.Stage stage,
@@ -94,10 +94,10 @@ final class TrialRunner implements AutoCloseable {
         threads.setWorkerVersion(new WorkerVersion(pod.template(), rollout.proven()));
       }
     } catch (RuntimeException bug) {
-      // Otherwise the executor would end the trial's updates without a word.
+      // An uncaught exception would make the executor silently cancel all further updates.
       LOG.error("cannot update the trial of the worker's version", bug);
     } catch (Error fatal) {
-      // It ends the worker, as on any other thread.
+      // Terminate the worker, as an Error on any other thread would.
       var current = Thread.currentThread();
       current.getUncaughtExceptionHandler().uncaughtException(current, fatal);
     }
@@ -109,8 +109,8 @@ final class TrialRunner implements AutoCloseable {
   }
 
   /**
-   * A trial can last for days, so the files are not read with each update. If they cannot be read,
-   * the last state stays.
+   * The rollout state, reread at most once per second because a trial can last for days. If the
+   * files cannot be read, the previous state is kept.
    */
   private RolloutState rollout(Duration now) {
     if (rollout == null || now.toSeconds() != rolloutReadAt.toSeconds()) {
@@ -121,7 +121,7 @@ final class TrialRunner implements AutoCloseable {
     return rollout;
   }
 
-  /** Passes on a role that the operator has assigned. */
+  /** Applies a role assigned by the operator, unless the trial controls the worker's role. */
   void assignRole(WorkerRole role) {
     if (trial == null || trial.acceptsRoles()) {
       loop.assignRole(role);

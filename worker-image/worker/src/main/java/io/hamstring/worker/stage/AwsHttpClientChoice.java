@@ -22,7 +22,10 @@ public final class AwsHttpClientChoice {
 
   private AwsHttpClientChoice() {}
 
-  /** Chooses the stage's only client, unless the user has chosen one. It loads no class of AWS. */
+  /**
+   * Selects the stage's HTTP client if it has exactly one, unless the user has configured one.
+   * Loads no AWS class.
+   */
   public static void apply(Map<String, String> variables) {
     try {
       var clients = clientsOfTheStage();
@@ -37,7 +40,7 @@ public final class AwsHttpClientChoice {
   private static Set<String> clientsOfTheStage() throws IOException {
     var clients = new HashSet<String>();
     var files = Collections.list(ClassLoader.getSystemResources(SERVICES));
-    // The last file is the login's.
+    // Skip the last file, which belongs to the IAM login's client.
     for (int index = 0; index < files.size() - 1; index++) {
       try (var file = files.get(index).openStream()) {
         new String(file.readAllBytes(), UTF_8)

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The content of a response. It has not been compared with its request yet.
+ * A parsed sidecar response that has not been validated against its request yet.
  *
- * @param requestId null if it has none
- * @param stop null if it covers all records
+ * @param requestId null if the response has none
+ * @param stop null if the response covers all records
  */
 record Answer(
     String requestId,
@@ -18,13 +18,13 @@ record Answer(
     List<StateChange> states,
     Stop stop) {
 
-  /** For a number that the sidecar has not set. */
+  /** The value of a numeric field that the sidecar has not set. */
   static final long UNSET = -1;
 
   /**
    * A record to write.
    *
-   * @param topic null if it has none
+   * @param topic null if the output specifies no topic
    * @param omitsKey whether both forms of the key are absent, as opposed to explicitly null
    * @param omitsValue the same for the value
    */
@@ -43,7 +43,7 @@ record Answer(
   /**
    * The first record for which the answer has no result.
    *
-   * @param failure how the call for that record has ended; null if it was not made
+   * @param failure why that record failed; null if the sidecar did not attempt it
    */
   record Stop(String id, Exception failure) {}
 

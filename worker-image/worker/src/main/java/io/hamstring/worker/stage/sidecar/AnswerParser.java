@@ -21,8 +21,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Reads a response in one pass, without a tree. A field that is null counts as missing, and unknown
- * fields are ignored unless a state would be lost with them.
+ * Reads a response in one pass, without building a JSON tree. A field that is null counts as
+ * missing, and unknown fields are ignored unless ignoring them would lose a state update.
  */
 final class AnswerParser {
 
@@ -54,8 +54,8 @@ final class AnswerParser {
    *
    * @param hasState whether the stage has the setting {@code state}
    * @param mayStop whether the request has allowed {@link Feature#STOP}
-   * @throws ProcessorUnavailableException if it sets states without that setting, which is not the
-   *     fault of any record
+   * @throws ProcessorUnavailableException if the response sets states without that setting, which
+   *     is not the fault of any record
    */
   static Answer parse(byte[] response, boolean hasState, boolean mayStop)
       throws InvalidResponseException, ProcessorUnavailableException {
@@ -240,7 +240,10 @@ final class AnswerParser {
                 SidecarRequest.shortReason(why), exception, stackTrace, null, null));
   }
 
-  /** A mistake here would delete a state or keep it for ever, so nothing is ignored. */
+  /**
+   * Reads a state change. No field is ignored, because a typo would delete a state or keep it
+   * forever.
+   */
   private Answer.StateChange stateChange() throws IOException, InvalidResponseException {
     requireObject("an entry of states is not an object with id and value");
     String id = null;
@@ -306,7 +309,7 @@ final class AnswerParser {
     json.skipChildren();
   }
 
-  /** Moves to the next value of an object that is not null. Returns its name; null at the end. */
+  /** Advances to the next non-null field of an object, and returns its name, or null at the end. */
   private String nextField() throws IOException {
     var name = json.nextFieldName();
     while (name != null && json.nextToken() == JsonToken.VALUE_NULL) {
@@ -333,7 +336,7 @@ final class AnswerParser {
     }
   }
 
-  /** The current value without spaces. */
+  /** The current value as compact JSON. */
   private byte[] document() throws IOException {
     int depth = 0;
     do {
@@ -351,7 +354,7 @@ final class AnswerParser {
     return json.skipChildren().hasToken(JsonToken.VALUE_STRING) ? json.getText() : null;
   }
 
-  /** Any value as a text; empty for a list or an object. */
+  /** The current value as a string; empty for an array or an object. */
   private String asText() throws IOException {
     return json.skipChildren().currentToken().isStructEnd() ? "" : json.getText();
   }

@@ -4,18 +4,26 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** A part of the protocol that the worker uses only if the sidecar's responses ask for it. */
+/**
+ * An optional protocol feature, which the worker uses only if the sidecar's responses request it.
+ */
 enum Feature {
   /** All values and states are sent as bytes. */
   BASE64,
-  /** A key may occur several times in a request, because the sidecar carries its state along. */
+  /**
+   * A key may occur several times in a request, because the sidecar carries each key's state from
+   * one record to the next.
+   */
   REPEATED_KEYS,
-  /** The sidecar may answer only for the first records of a request. */
+  /** The sidecar can return results for only the first records of a request. */
   STOP;
 
   static final String HEADER = "Hamstring-Features";
 
-  /** Reads the value of the {@link #HEADER}. Unknown names may be those of a later release. */
+  /**
+   * Parses the value of the {@link #HEADER}. Unknown names are ignored, because they may belong to
+   * a later release.
+   */
   static Set<Feature> parse(String header) {
     var features = EnumSet.noneOf(Feature.class);
     for (var name : header.split(",")) {

@@ -21,17 +21,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The JSON of a request. It is written record by record, and a record that makes it too long is
- * taken back.
+ * The JSON body of a request. It is written record by record, and a record that exceeds the size
+ * limit is removed again.
  */
 final class RequestBody {
 
   private static final byte[] END = "]}".getBytes(UTF_8);
 
-  /** A sidecar that can stop answers this soon, so that a slow request delays no handover. */
+  /**
+   * A sidecar with {@link Feature#STOP} is asked to respond after this time, so that a slow request
+   * does not delay a partition handover.
+   */
   private static final long STOP_AFTER_MILLIS = 250;
 
-  /** It also stops at this fraction of the timeout and of the longest answer. */
+  /**
+   * The sidecar is also asked to stop at the timeout or the maximum response size divided by this
+   * value.
+   */
   private static final int STOP_RESERVE = 4;
 
   private static final SerializableString ID = new SerializedString("id");
@@ -43,7 +49,10 @@ final class RequestBody {
   private static final BytesField VALUE = BytesField.named("value");
   private static final BytesField STATE = BytesField.named("state");
 
-  /** The names of a field whose bytes are written in a readable form if possible. */
+  /**
+   * The two names of a binary field: one for the readable form, used if possible, and one for
+   * base64.
+   */
   private record BytesField(SerializableString readable, SerializableString base64) {
 
     static BytesField named(String name) {
@@ -100,7 +109,7 @@ final class RequestBody {
   }
 
   /**
-   * Adds a record, and returns whether it fits. If it does not, no other one may be added.
+   * Adds a record, and returns whether it fits. If it does not, do not add any more records.
    *
    * @param state the stored value of its key, or null
    */

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An HTTP/1.1 connection to the loopback address that blocks the calling thread. The JDK's clients
- * do not fit: one passes each request between threads, and the other ignores interrupts and may
- * send a request twice. Any thread may close it, which ends a running call.
+ * A blocking HTTP/1.1 connection to the loopback address. Neither JDK client is suitable: {@code
+ * HttpClient} hands each request between threads, and {@code HttpURLConnection} ignores interrupts
+ * and may send a request twice. Any thread can close the connection, which aborts a running call.
  */
 final class SidecarConnection implements AutoCloseable {
 
@@ -33,17 +33,23 @@ final class SidecarConnection implements AutoCloseable {
   private static final int MAX_LINE_BYTES = 64 << 10;
   private static final int MAX_HEADERS = 200;
 
-  /** The JDK keeps a buffer of the size of the largest read or write for each thread. */
+  /**
+   * Limits each read and write, because the JDK caches a buffer per thread as large as the largest
+   * one.
+   */
   private static final int PIECE_BYTES = 64 << 10;
 
-  /** Servers close idle connections after two seconds or more, which must not meet a request. */
+  /**
+   * A connection that was idle for longer is not reused. Servers close idle connections after two
+   * seconds or more, which must not coincide with a request.
+   */
   private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(1);
 
   /**
    * A response.
    *
-   * @param headers by their names in lower case
-   * @param body empty if it is too long
+   * @param headers keyed by lowercase name
+   * @param body empty if the body exceeds the size limit
    */
   record Response(int status, Map<String, String> headers, Optional<byte[]> body) {}
 
@@ -58,14 +64,17 @@ final class SidecarConnection implements AutoCloseable {
     in = new BufferedInputStream(Channels.newInputStream(channel));
   }
 
-  /** Does nothing if it is connected. */
+  /** Connects, unless the connection is already open. */
   void connect() throws IOException {
     if (!channel.isConnected()) {
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true).connect(address);
     }
   }
 
-  /** Whether it can carry another request. If that fails, the sidecar has then received it. */
+  /**
+   * Whether the connection is still open and recently used. If a request on it then fails, the
+   * sidecar is known to have received that request.
+   */
   boolean isReusable() {
     try {
       boolean isSilent =

@@ -3,7 +3,7 @@ package io.hamstring.worker.stage.sidecar;
 import io.hamstring.contract.RemoteFailure;
 import java.util.Optional;
 
-/** The sidecar's code has failed for a request. It counts like an exception of a Java stage. */
+/** A failure of the sidecar's code, which is handled like an exception from a Java stage. */
 class SidecarFailedException extends Exception implements RemoteFailure {
 
   private static final long serialVersionUID = 1L;
@@ -20,7 +20,7 @@ class SidecarFailedException extends Exception implements RemoteFailure {
     this(message, null, null, null, null);
   }
 
-  /** The details are null if the sidecar has not reported them. */
+  /** Creates the exception. Each detail is null if the sidecar did not report it. */
   SidecarFailedException(
       String message, String type, String stackTrace, String location, Integer serviceStatus) {
     super(message);
@@ -56,7 +56,10 @@ class SidecarFailedException extends Exception implements RemoteFailure {
     return Optional.ofNullable(serviceStatus);
   }
 
-  /** This becomes the reason of a dead letter, where the name of a Java class would not help. */
+  /**
+   * Returns only the message, because this becomes a dead letter's reason, where a Java class name
+   * would not help.
+   */
   @Override
   public String toString() {
     return getMessage();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * A sidecar with the setting {@code state}. The worker keeps its store like that of a Java stage.
+ * A sidecar with the {@code state} setting. The worker manages its store like that of a Java stage.
  */
 public record StatefulSidecarProcessor(SidecarProcessor sidecar) implements StatefulStageProcessor {
 
