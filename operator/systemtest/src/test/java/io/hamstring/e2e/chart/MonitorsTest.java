@@ -144,7 +144,7 @@ class MonitorsTest {
 
   private static String blockWith(String text) throws IOException {
     return Pattern.compile("(?s)```\\w+\n(.*?)```")
-        .matcher(Files.readString(PAGE.resolveSibling("metrics.md")))
+        .matcher(Files.readString(PAGE))
         .results()
         .map(block -> block.group(1))
         .filter(block -> block.contains(text))
