@@ -21,7 +21,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** A suspended pipeline whose real broker goes back, is replaced, or is left. No worker runs. */
 @Tag("nightly")
 class KafkaHistoryScenariosTest {
+
+  /** The status does not exist at first. */
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofSeconds(90)).ignoreException(NullPointerException.class);
 
   private static final String GROUP = "hamstring_security_p_count";
   private static final TopicPartition INPUT = new TopicPartition("in", 0);
@@ -83,11 +87,13 @@ class KafkaHistoryScenariosTest {
     operator.close();
     restartWithDataOf(snapshot);
     startOperator();
-    eventually(() -> assertThat(api.condition("p", "DataLoss")).isEqualTo("True LogTruncated"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition("p", "DataLoss")).isEqualTo("True LogTruncated"));
     assertThat(api.full("p", "DataLoss").message).contains("at 40 instead of 100");
 
     restartWithDataOf(other.dataFolder());
-    eventually(() -> assertThat(api.condition("p", "DataLoss")).isEqualTo("True ClusterReplaced"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition("p", "DataLoss")).isEqualTo("True ClusterReplaced"));
     assertThat(api.full("p", "DataLoss").message).contains("40 in in-0");
   }
 
@@ -101,11 +107,12 @@ class KafkaHistoryScenariosTest {
     startOperator();
 
     var changelog = ChangelogTopics.name(GROUP, INPUT.topic());
-    eventually(() -> assertThat(api.condition("p", "SpecValid")).isEqualTo("False SpecInvalid"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition("p", "SpecValid")).isEqualTo("False SpecInvalid"));
     assertThat(api.full("p", "SpecValid").message).contains(changelog, "new-group=" + GROUP);
 
     createTopic(other, changelog);
-    eventually(() -> assertThat(copyEvents()).isNotEmpty());
+    EVENTUALLY.untilAsserted(() -> assertThat(copyEvents()).isNotEmpty());
     OperatorHttp.awaitPolls(operator, 5);
     assertThat(copyEvents()).extracting(Event::getType).containsExactly("Warning");
     assertThat(copyEvents().get(0).getCount()).isOne();
@@ -134,7 +141,7 @@ class KafkaHistoryScenariosTest {
   }
 
   private void awaitRemembered(long offset) {
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(api.pipeline("p").getStatus().memory).contains("\"offset\":" + offset));
   }
 
@@ -177,13 +184,5 @@ class KafkaHistoryScenariosTest {
 
   private static Admin adminOf(BrokerProcess kafka) {
     return Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()));
-  }
-
-  /** The status does not exist at first. */
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofSeconds(90))
-        .ignoreException(NullPointerException.class)
-        .untilAsserted(assertion);
   }
 }

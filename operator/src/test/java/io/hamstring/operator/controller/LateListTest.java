@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A new operator gets the list of one kind of object only after its start, as in a large fleet. */
 @Tag("nightly")
 class LateListTest {
+
+  private static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofMinutes(1));
 
   private static final String FIRST_STAGE =
       """
@@ -69,7 +71,8 @@ class LateListTest {
   @Test
   void namespaceWaitsForItsOwnListAlthoughAnotherIsListed() {
     editAndStartWithout(NAMESPACE + "/deployments", api.client, Set.of(NAMESPACE, "other"));
-    eventually(() -> assertThat(OperatorHttp.get(operator, "/readyz").statusCode()).isEqualTo(200));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(OperatorHttp.get(operator, "/readyz").statusCode()).isEqualTo(200));
     assertNothingIsWritten();
 
     allowLists();
@@ -117,12 +120,9 @@ class LateListTest {
   }
 
   private void awaitGeneration(long generation) {
-    eventually(() -> assertThat(api.condition("dns", "SpecValid")).startsWith("True"));
-    eventually(
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition("dns", "SpecValid")).startsWith("True"));
+    EVENTUALLY.untilAsserted(
         () -> assertThat(api.pipeline("dns").getStatus().observedGeneration).isEqualTo(generation));
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofMinutes(1)).untilAsserted(assertion);
   }
 }

@@ -14,7 +14,7 @@ import io.hamstring.operator.telemetry.StageObservations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 /** Starts the operator on the objects that a released one has left in the middle of a rollout. */
 @Tag("slow")
 class ReleasedRolloutTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofSeconds(30)).ignoreExceptions();
 
   private static final String OLD_VERSION = "8f6998565761aa34";
 
@@ -36,7 +39,8 @@ class ReleasedRolloutTest {
 
   @Test
   void trialContinuesAgainstTheSameOldVersion() {
-    eventually(() -> assertThat(api.pipeline("p").getStatus().observedGeneration).isEqualTo(1));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.pipeline("p").getStatus().observedGeneration).isEqualTo(1));
 
     assertThat(api.condition("p", "Progressing")).isEqualTo("True RolloutInProgress");
     assertThat(rolloutEntries()).containsEntry("accepted", OLD_VERSION);
@@ -47,8 +51,8 @@ class ReleasedRolloutTest {
   void oldVersionReturnsFromItsReplicaSet() {
     var problem = new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, "fails", StageObservations.T0);
     var report = StageObservations.Report.of("p-a-next", 1).recordsIn(0).report();
-    eventually(() -> assertThat(rolloutEntries()).containsKey("fallback"));
-    eventually(
+    EVENTUALLY.untilAsserted(() -> assertThat(rolloutEntries()).containsKey("fallback"));
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(api.deployment("p-a").getMetadata().getAnnotations())
                 .containsKey("hamstring.io/fallback-hash"));
@@ -59,7 +63,7 @@ class ReleasedRolloutTest {
       api.pod("p-a", "p-a-next", worker.port());
       api.client.pods().inNamespace(MockApiServer.NAMESPACE).withName("p-a-old0").delete();
 
-      eventually(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(
                       ReservedPodNames.templateOf(
@@ -91,9 +95,5 @@ class ReleasedRolloutTest {
   private Map<String, String> rolloutEntries() {
     var maps = api.client.configMaps().inNamespace(MockApiServer.NAMESPACE);
     return maps.withName("p-a.rollout").get().getData();
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofSeconds(30)).ignoreExceptions().untilAsserted(assertion);
   }
 }

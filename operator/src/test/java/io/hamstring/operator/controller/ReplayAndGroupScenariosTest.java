@@ -22,7 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,6 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplayAndGroupScenariosTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** The status and the Deployments do not exist at first. */
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(PATIENCE).ignoreException(NullPointerException.class);
 
   @TempDir static Path folder;
 
@@ -79,28 +83,30 @@ class ReplayAndGroupScenariosTest {
   @Test
   void groupWithoutOffsetsIsRefusedUntilTheyAreCopied() throws Exception {
     apply("", "");
-    eventually(() -> assertThat(runningGroup()).isEqualTo(group));
+    EVENTUALLY.untilAsserted(() -> assertThat(runningGroup()).isEqualTo(group));
 
     apply("group: new-" + name, "");
-    eventually(() -> assertThat(api.condition(name, "SpecValid")).isEqualTo("False SpecInvalid"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition(name, "SpecValid")).isEqualTo("False SpecInvalid"));
     assertThat(api.full(name, "SpecValid").message)
         .contains("spec.stages[0].group", "has no offset in " + input, group);
     assertThat(runningGroup()).isEqualTo(group);
 
     commit("new-" + name, 5);
-    eventually(() -> assertThat(runningGroup()).isEqualTo("new-" + name));
+    EVENTUALLY.untilAsserted(() -> assertThat(runningGroup()).isEqualTo("new-" + name));
   }
 
   @Test
   void confirmedGroupNeedsNoOffsets() {
     apply("", "");
-    eventually(() -> assertThat(runningGroup()).isEqualTo(group));
+    EVENTUALLY.untilAsserted(() -> assertThat(runningGroup()).isEqualTo(group));
     apply("group: new-" + name, "");
-    eventually(() -> assertThat(api.condition(name, "SpecValid")).startsWith("False"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition(name, "SpecValid")).startsWith("False"));
 
     annotate("new-group", "new-" + name);
 
-    eventually(() -> assertThat(runningGroup()).isEqualTo("new-" + name));
+    EVENTUALLY.untilAsserted(() -> assertThat(runningGroup()).isEqualTo("new-" + name));
   }
 
   @Test
@@ -112,7 +118,7 @@ class ReplayAndGroupScenariosTest {
 
       apply("", "suspend: true\nreplays: [{stage: first, id: r, action: fromBeginning}]");
 
-      eventually(() -> assertThat(replay().phase).isEqualTo("Failed"));
+      EVENTUALLY.untilAsserted(() -> assertThat(replay().phase).isEqualTo("Failed"));
       assertThat(replay().message).contains(instance, "is not a worker of this stage");
       assertThat(admin.describeConsumerGroups(List.of(group)).all().get().get(group).members())
           .hasSize(1);
@@ -131,15 +137,15 @@ class ReplayAndGroupScenariosTest {
           Map.of(input, new OffsetAndMetadata(6)), consumer.groupMetadata());
 
       apply("", request.formatted(true));
-      eventually(() -> assertThat(replay().phase).isEqualTo("DryRun"));
+      EVENTUALLY.untilAsserted(() -> assertThat(replay().phase).isEqualTo("DryRun"));
       assertThat(replay().records).isEqualTo(5);
 
       apply("", request.formatted(false));
-      eventually(() -> assertThat(replay().message).contains("an open transaction"));
+      EVENTUALLY.untilAsserted(() -> assertThat(replay().message).contains("an open transaction"));
       producer.commitTransaction();
     }
 
-    eventually(() -> assertThat(replay().phase).isEqualTo("Completed"));
+    EVENTUALLY.untilAsserted(() -> assertThat(replay().phase).isEqualTo("Completed"));
     assertThat(replay().partitions)
         .extracting(one -> one.formerOffset + " to " + one.offset)
         .containsExactly("6 to 0");
@@ -149,7 +155,7 @@ class ReplayAndGroupScenariosTest {
   void annotationDropsTheRecordsOfOneEdit() {
     applyChain("one");
     annotate("drop-records", "last");
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(api.full(name, "SpecValid").message).contains("the next edit", "'last'"));
     produce(innerTopics().get(0));
     applyChain("two");
@@ -158,10 +164,11 @@ class ReplayAndGroupScenariosTest {
     produce(innerTopics().get(0));
     applyChain("three");
     assertThat(innerTopics()).hasSize(2);
-    eventually(() -> assertThat(api.full(name, "SpecValid").message).contains("an earlier edit"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.full(name, "SpecValid").message).contains("an earlier edit"));
 
     annotate("drop-records", "last@2");
-    eventually(() -> assertThat(innerTopics()).hasSize(1));
+    EVENTUALLY.untilAsserted(() -> assertThat(innerTopics()).hasSize(1));
   }
 
   private void apply(String fields, String rest) {
@@ -182,7 +189,8 @@ class ReplayAndGroupScenariosTest {
         "",
         "  - {name: last, type: custom, processor: {className: a.B}, inputs: {stages: [first]}, topicName: %s}"
             .formatted(topicName + name));
-    eventually(() -> assertThat(innerTopics()).anyMatch(one -> one.contains(topicName + name)));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(innerTopics()).anyMatch(one -> one.contains(topicName + name)));
   }
 
   private void annotate(String key, String value) {
@@ -234,10 +242,5 @@ class ReplayAndGroupScenariosTest {
     var config = new HashMap<String, Object>(settings);
     config.put("bootstrap.servers", broker.bootstrapServers());
     return config;
-  }
-
-  /** The status and the Deployments do not exist at first. */
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(PATIENCE).ignoreException(NullPointerException.class).untilAsserted(assertion);
   }
 }

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Runs {@code kubectl rollout undo} between the planning and the writes of a reconciliation. */
 @Tag("slow")
 class RolloutUndoTest {
+
+  private static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofSeconds(30));
 
   private static final String PIPELINE = "orders";
   private static final String STAGE = "orders-a";
@@ -58,7 +60,7 @@ class RolloutUndoTest {
     beforeAccountWrite.set(() -> undoTo(old));
     api.client.serviceAccounts().inNamespace(MockApiServer.NAMESPACE).delete();
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(revertedChanges()).singleElement().asString().contains("rollout undo"));
     assertThat(version()).isEqualTo(wanted);
   }
@@ -103,7 +105,7 @@ class RolloutUndoTest {
   private void apply(int concurrency) {
     api.apply(PIPELINE, SPEC.formatted(concurrency));
     var generation = api.pipeline(PIPELINE).getMetadata().getGeneration();
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(api.pipeline(PIPELINE).getStatus())
                 .isNotNull()
@@ -123,9 +125,5 @@ class RolloutUndoTest {
 
   private static String versionOf(Deployment deployment) {
     return ReservedPodNames.templateOf(deployment.getSpec().getTemplate().getMetadata());
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofSeconds(30)).untilAsserted(assertion);
   }
 }

@@ -23,7 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Changes a running pipeline. The test plays the Deployment controller and the kubelet. */
 @Tag("slow")
 class SafeRolloutTest {
+
+  private static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofSeconds(30));
 
   /** No Kafka client can be created for this protocol, so each poll ends at once. */
   private static final String SPEC =
@@ -89,12 +91,13 @@ class SafeRolloutTest {
     apply(1, 3);
 
     assertThat(first.getImmutable()).isTrue();
-    eventually(() -> assertThat(api.configsOf(stage)).hasSize(2).contains(first));
+    EVENTUALLY.untilAsserted(() -> assertThat(api.configsOf(stage)).hasSize(2).contains(first));
 
     api.client.resource(replicaSet).delete();
     apply(2, 3);
 
-    eventually(() -> assertThat(api.configsOf(stage)).hasSize(1).doesNotContain(first));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.configsOf(stage)).hasSize(1).doesNotContain(first));
   }
 
   private String versionInStatus() {
@@ -106,7 +109,7 @@ class SafeRolloutTest {
   void failedTrialIsReportedAndAProvenVersionIsAccepted() {
     runOldWorkers(1);
     var old = template();
-    eventually(() -> assertThat(versionInStatus()).isEqualTo(old + " Proven"));
+    EVENTUALLY.untilAsserted(() -> assertThat(versionInStatus()).isEqualTo(old + " Proven"));
     apply(1, 2);
     assertThat(versionInStatus())
         .as("with the new observedGeneration")
@@ -119,14 +122,15 @@ class SafeRolloutTest {
       api.pod(stage, stage + "-new", worker.port());
       setStatus(2, 1, null);
 
-      eventually(() -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
       assertThat(api.pipeline(name).getStatus().summary.problems).contains("RolloutFailed");
       assertThat(api.full(name, "Progressing").message)
           .contains(stage + "-new fails: HTTP 500", "old workers continue", "revert or fix");
       assertThat(versionInStatus()).isEqualTo(template() + " Failed");
       assertThat(api.pipeline(name).getStatus().summary.rollout).isEqualTo("Failed");
       assertThat(accepted()).isEqualTo(old);
-      eventually(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(api.events(name))
                   .filteredOn(event -> event.getReason().equals("RolloutFailed"))
@@ -135,11 +139,15 @@ class SafeRolloutTest {
 
       worker.setReport(onTrial(report.recordsIn(1).report(), true, List.of()));
 
-      eventually(() -> assertThat(accepted()).isEqualTo(template()).isNotEqualTo(old));
-      eventually(() -> assertThat(versionInStatus()).isEqualTo(template() + " Proven"));
-      eventually(() -> assertThat(api.condition(name, "Stalled")).startsWith("False"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(accepted()).isEqualTo(template()).isNotEqualTo(old));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(versionInStatus()).isEqualTo(template() + " Proven"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(api.condition(name, "Stalled")).startsWith("False"));
       var proof = "stage a: version " + template() + " is proven";
-      eventually(() -> assertThat(api.events(name)).extracting(Event::getMessage).contains(proof));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(api.events(name)).extracting(Event::getMessage).contains(proof));
     }
   }
 
@@ -153,7 +161,8 @@ class SafeRolloutTest {
             .deadLettered(deadLetters);
     try (var worker = new FakeWorker(report.report())) {
       api.pod(stage, stage + "-busy", worker.port());
-      eventually(() -> assertThat(rolloutConfigMap().getData()).containsKey("memory"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(rolloutConfigMap().getData()).containsKey("memory"));
     }
     deletePod(stage + "-busy");
 
@@ -171,7 +180,7 @@ class SafeRolloutTest {
     var busy = StageObservations.Report.of(stage + "-busy", 1).recordsIn(500).recordsOut(50);
     try (var worker = new FakeWorker(busy.report())) {
       api.pod(stage, stage + "-busy", worker.port());
-      eventually(() -> assertThat(memory()).contains("USUAL"));
+      EVENTUALLY.untilAsserted(() -> assertThat(memory()).contains("USUAL"));
     }
     restartOperator(() -> deletePod(stage + "-busy"));
     apply(1, 2);
@@ -179,11 +188,11 @@ class SafeRolloutTest {
     var dropping = StageObservations.Report.of(stage + "-new", 1).recordsIn(999);
     try (var worker = new FakeWorker(onTrial(dropping.report(), true, List.of()))) {
       api.pod(stage, stage + "-new", worker.port());
-      eventually(() -> assertThat(accepted()).isEqualTo(template()));
+      EVENTUALLY.untilAsserted(() -> assertThat(accepted()).isEqualTo(template()));
       assertThat(outputWarnings()).isEmpty();
 
       worker.setReport(onTrial(dropping.recordsIn(1000).report(), true, List.of()));
-      eventually(() -> assertThat(memory()).contains("MISSING"));
+      EVENTUALLY.untilAsserted(() -> assertThat(memory()).contains("MISSING"));
       var warnings = outputWarnings();
       assertThat(warnings).hasSize(1);
       assertThat(warnings.get(0).getType()).isEqualTo("Warning");
@@ -214,7 +223,7 @@ class SafeRolloutTest {
 
     apply(withDeadLetters(2));
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(rolloutState().baseline().tolerance().recordsPerFailure()).isEqualTo(100));
   }
 
@@ -230,14 +239,15 @@ class SafeRolloutTest {
 
     setStatus(1, 1, "pods is forbidden: exceeded quota: small");
 
-    eventually(() -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
     assertThat(api.full(name, "Stalled").message)
         .contains("exceeded quota", "hamstring.io/stop-first");
     assertThat(surge()).isEqualTo(1);
 
     api.edit(name, "{\"metadata\":{\"annotations\":{\"hamstring.io/stop-first\":\"a\"}}}");
 
-    eventually(() -> assertThat(surge()).isZero());
+    EVENTUALLY.untilAsserted(() -> assertThat(surge()).isZero());
   }
 
   @Test
@@ -247,7 +257,7 @@ class SafeRolloutTest {
 
     setStatus(2, 2, "pods is forbidden: exceeded quota: small");
 
-    eventually(() -> assertThat(surge()).isZero());
+    EVENTUALLY.untilAsserted(() -> assertThat(surge()).isZero());
 
     setStatus(2, 2, null);
     apply(2, 3);
@@ -282,16 +292,18 @@ class SafeRolloutTest {
       var tried = template();
       fail(worker);
 
-      eventually(() -> assertThat(api.deployment(stage).getSpec().getTemplate()).isEqualTo(old));
-      eventually(() -> assertThat(versionInStatus()).isEqualTo(tried + " RolledBack"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(api.deployment(stage).getSpec().getTemplate()).isEqualTo(old));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(versionInStatus()).isEqualTo(tried + " RolledBack"));
       assertThat(api.configsOf(stage)).hasSize(2);
-      eventually(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(api.full(name, "Stalled").message)
                   .contains("stage.concurrency", "the last proven version is being restored"));
       api.pod(stage, stage + "-back", 1);
       api.ready(stage + "-back");
-      eventually(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(api.full(name, "Stalled").message)
                   .contains("has rolled back to the last proven version"));
@@ -307,7 +319,7 @@ class SafeRolloutTest {
       api.edit(name, "{\"spec\": {\"kafka\": {\"producerConfig\": {\"acks\": 1}}}}");
       restartOperator(() -> fail(worker));
 
-      eventually(() -> assertThat(template()).isEqualTo(old));
+      EVENTUALLY.untilAsserted(() -> assertThat(template()).isEqualTo(old));
     }
   }
 
@@ -326,7 +338,7 @@ class SafeRolloutTest {
             fail(worker);
           });
 
-      eventually(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(api.full(name, "Stalled").message)
                   .contains("the records remain unprocessed", "cannot be restored"));
@@ -350,13 +362,13 @@ class SafeRolloutTest {
     try (var worker = replaceOldWorkerWithoutProof()) {
       api.client.resource(secret).delete();
       fail(worker);
-      eventually(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(api.full(name, "Stalled").message)
                   .contains("it needs the Secret " + name));
 
       api.client.resource(secret).create();
-      eventually(() -> assertThat(template()).isEqualTo(old));
+      EVENTUALLY.untilAsserted(() -> assertThat(template()).isEqualTo(old));
     }
   }
 
@@ -366,21 +378,21 @@ class SafeRolloutTest {
     runOldWorkers(1, withSecret(1));
     var old = template();
     setSecret("wrong");
-    eventually(() -> assertThat(template()).isNotEqualTo(old));
+    EVENTUALLY.untilAsserted(() -> assertThat(template()).isNotEqualTo(old));
     var wrong = template();
 
     assertThat(rolloutState().accepts(old)).as("a restarted old worker needs no trial").isFalse();
     try (var worker = startNewWorker()) {
       deletePod(stage + "-old0");
       fail(worker);
-      eventually(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(api.full(name, "Stalled").message)
                   .contains("cannot be restored", "Secrets have changed"));
       assertThat(template()).isEqualTo(wrong);
 
       setSecret("right");
-      eventually(() -> assertThat(template()).isNotIn(old, wrong));
+      EVENTUALLY.untilAsserted(() -> assertThat(template()).isNotIn(old, wrong));
       var corrected = template();
       restartOperator(() -> {});
       apply(withSecret(2));
@@ -398,7 +410,7 @@ class SafeRolloutTest {
 
     setSecret("wrong");
 
-    eventually(() -> assertThat(rolloutState().accepts(old)).isFalse());
+    EVENTUALLY.untilAsserted(() -> assertThat(rolloutState().accepts(old)).isFalse());
   }
 
   @Test
@@ -408,10 +420,11 @@ class SafeRolloutTest {
     try (var worker = replaceOldWorkerWithoutProof()) {
       fail(worker, StageObservations.Report.of(stage + "-new", 1).recordsIn(2).report());
 
-      eventually(() -> assertThat(template()).isEqualTo(old));
+      EVENTUALLY.untilAsserted(() -> assertThat(template()).isEqualTo(old));
       var update = api.deployment(stage).getSpec().getStrategy().getRollingUpdate();
       assertThat(update.getMaxUnavailable().getIntVal()).isZero();
-      eventually(() -> assertThat(api.full(name, "Stalled").message).contains("not ready yet"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(api.full(name, "Stalled").message).contains("not ready yet"));
     }
   }
 
@@ -420,7 +433,7 @@ class SafeRolloutTest {
     var spec = SPEC.formatted(1, 1).replace("replicas: 1", "group: " + name);
     runOldWorkers(1, spec);
     api.client.resource(api.deployment(stage)).scale(6);
-    eventually(() -> assertThat(api.workers(name)).isEqualTo("1/6"));
+    EVENTUALLY.untilAsserted(() -> assertThat(api.workers(name)).isEqualTo("1/6"));
 
     apply(spec.replace("name: a", "name: b"));
 
@@ -439,7 +452,7 @@ class SafeRolloutTest {
 
     api.client.resource(scaled).scale(1);
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(api.pipeline(name).getStatus().stages.get(0).warnings)
                 .anyMatch(warning -> warning.contains("standby") && warning.contains("2 pods")));
@@ -463,7 +476,8 @@ class SafeRolloutTest {
     apply(1, 2);
     try (var worker = startNewWorker()) {
       fail(worker);
-      eventually(() -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(api.condition(name, "Stalled")).isEqualTo("True RolloutFailed"));
       apply(SPEC.formatted(1, 2) + "suspend: true");
       deletePod(stage + "-old0");
       deletePod(stage + "-new");
@@ -491,7 +505,7 @@ class SafeRolloutTest {
     var report = StageObservations.Report.of(name + "-b-new", 1).report();
     try (var worker = new FakeWorker(onTrial(report, true, List.of()))) {
       api.pod(name + "-b", name + "-b-new", worker.port());
-      eventually(() -> assertThat(api.deployment(stage)).isNull());
+      EVENTUALLY.untilAsserted(() -> assertThat(api.deployment(stage)).isNull());
     }
   }
 
@@ -520,7 +534,7 @@ class SafeRolloutTest {
               undone.getMetadata().setAnnotations(old.getMetadata().getAnnotations());
             });
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(api.events(name))
                 .anyMatch(
@@ -538,11 +552,11 @@ class SafeRolloutTest {
       var first = HamstringOperator.start(cluster.client, MockApiServer.settings());
       for (var one : stages) {
         cluster.apply(one.substring(0, 1), SPEC.formatted(1, 1));
-        eventually(() -> assertThat(cluster.deployment(one)).isNotNull());
+        EVENTUALLY.untilAsserted(() -> assertThat(cluster.deployment(one)).isNotNull());
         cluster.pod(one, one + "-old", 1);
         cluster.ready(one + "-old");
         cluster.rollOut(one, 1);
-        eventually(
+        EVENTUALLY.untilAsserted(
             () ->
                 assertThat(cluster.condition(one.substring(0, 1), "Progressing"))
                     .isEqualTo("False Settled"));
@@ -563,13 +577,13 @@ class SafeRolloutTest {
                     .full(one.substring(0, 1), "Progressing")
                     .message
                     .contains("when the rollouts of other stages");
-        eventually(() -> assertThat(stages).filteredOn(isQueued).hasSize(2));
-        eventually(() -> assertThat(stages).filteredOn(isStarted).hasSize(2));
+        EVENTUALLY.untilAsserted(() -> assertThat(stages).filteredOn(isQueued).hasSize(2));
+        EVENTUALLY.untilAsserted(() -> assertThat(stages).filteredOn(isStarted).hasSize(2));
 
         var done = stages.stream().filter(isStarted).findFirst().orElseThrow();
         cluster.pod(done, done + "-new", 1);
         cluster.ready(done + "-new");
-        eventually(() -> assertThat(stages).filteredOn(isStarted).hasSize(3));
+        EVENTUALLY.untilAsserted(() -> assertThat(stages).filteredOn(isStarted).hasSize(3));
       } finally {
         upgraded.close();
       }
@@ -592,7 +606,7 @@ class SafeRolloutTest {
 
     api.apply(neighbour, spec);
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(api.condition(neighbour, "Stalled")).isEqualTo("True IdentityConflict"));
     assertThat(api.deployment(neighbour + "-a")).isNull();
     api.client.resource(api.pipeline(neighbour)).delete();
@@ -639,7 +653,8 @@ class SafeRolloutTest {
     api.ready(stage + "-new");
     deletePod(stage + "-old0");
     api.rollOut(stage, 1);
-    eventually(() -> assertThat(api.condition(name, "Progressing")).isEqualTo("False Settled"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition(name, "Progressing")).isEqualTo("False Settled"));
     return worker;
   }
 
@@ -695,7 +710,7 @@ class SafeRolloutTest {
   private void apply(String spec) {
     api.apply(name, spec);
     var generation = api.pipeline(name).getMetadata().getGeneration();
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(api.pipeline(name).getStatus())
                 .isNotNull()
@@ -713,8 +728,10 @@ class SafeRolloutTest {
       api.ready(stage + "-old" + i);
     }
     api.rollOut(stage, replicas);
-    eventually(() -> assertThat(api.workers(name)).isEqualTo(replicas + "/" + replicas));
-    eventually(() -> assertThat(rolloutConfigMap().getData()).containsOnlyKeys("accepted"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.workers(name)).isEqualTo(replicas + "/" + replicas));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(rolloutConfigMap().getData()).containsOnlyKeys("accepted"));
   }
 
   /** Reports a rollout in progress; {@code refusal} is null if no pod is refused. */
@@ -753,9 +770,5 @@ class SafeRolloutTest {
         .getRollingUpdate()
         .getMaxSurge()
         .getIntVal();
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofSeconds(30)).untilAsserted(assertion);
   }
 }

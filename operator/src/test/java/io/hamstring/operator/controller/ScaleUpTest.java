@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class ScaleUpTest {
+
+  private static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofSeconds(30));
 
   private static final String SPEC =
       """
@@ -60,7 +62,7 @@ class ScaleUpTest {
   void onlyAnAddedPodWithoutAnErrorMayWaitForItsNode() {
     for (var name : List.of("grown", "lost")) {
       api.apply(name, SPEC);
-      eventually(() -> assertThat(api.deployment(name + "-a")).isNotNull());
+      EVENTUALLY.untilAsserted(() -> assertThat(api.deployment(name + "-a")).isNotNull());
       api.rollOut(name + "-a", 1);
       awaitCondition(name, "False AllWorkersReady");
       api.pod(name + "-a", name, 1);
@@ -85,10 +87,7 @@ class ScaleUpTest {
   }
 
   private void awaitCondition(String name, String expected) {
-    eventually(() -> assertThat(api.condition(name, "WorkersNotReady")).isEqualTo(expected));
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofSeconds(30)).untilAsserted(assertion);
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition(name, "WorkersNotReady")).isEqualTo(expected));
   }
 }

@@ -39,6 +39,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +60,8 @@ class StaleBrokerScenarioTest {
   private static final TopicPartition INPUT = new TopicPartition("in", 0);
   private static final Partition PARTITION = new Partition("in", 0);
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(TIMEOUT).ignoreException(NullPointerException.class);
   private static final Duration SEVERAL_POLLS = Duration.ofSeconds(5);
 
   // Pipelines, by what their groups have committed before and after the cut.
@@ -178,7 +181,8 @@ class StaleBrokerScenarioTest {
     startOperator(Route.ONLY_CURRENT);
     pipelines.forEach(this::apply);
     for (var name : pipelines) {
-      eventually(() -> assertThat(api.pipeline(name).getStatus().memory).contains("\"offset\":2"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(api.pipeline(name).getStatus().memory).contains("\"offset\":2"));
     }
     operator.close();
 
@@ -197,13 +201,14 @@ class StaleBrokerScenarioTest {
   void cachedStaleLeaderHidesNoRecord() {
     startOperator(Route.STALE_LOOKUPS);
     apply(ONLY_ONE);
-    eventually(() -> assertThat(api.pipeline(ONLY_ONE).getStatus().stages).hasSize(1));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.pipeline(ONLY_ONE).getStatus().stages).hasSize(1));
     holdsAfterStaleRead(
         ApiKeys.LIST_OFFSETS, () -> assertThat(lagOf(ONLY_ONE)).isNotEqualTo(Optional.of(0L)));
 
     steering.use(Route.ANY);
 
-    eventually(() -> assertThat(lagOf(ONLY_ONE)).contains(1L));
+    EVENTUALLY.untilAsserted(() -> assertThat(lagOf(ONLY_ONE)).contains(1L));
   }
 
   @Test
@@ -280,10 +285,6 @@ class StaleBrokerScenarioTest {
   private void holdsAfterStaleRead(ApiKeys request, ThrowingRunnable assertion) {
     await().atMost(TIMEOUT).until(() -> steering.staleReads().contains(request));
     await().during(SEVERAL_POLLS).atMost(TIMEOUT).failFast(assertion).untilAsserted(assertion);
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(TIMEOUT).ignoreException(NullPointerException.class).untilAsserted(assertion);
   }
 
   private static String topicBetweenStages() {

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +35,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class SupervisionTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofSeconds(60)).ignoreExceptions();
 
   private static final String INVALID =
       "{\"spec\": {\"kafka\": {\"producerConfig\": {\"acks\": 1}}}}";
@@ -64,10 +67,6 @@ class SupervisionTest {
     api.close();
   }
 
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofSeconds(60)).ignoreExceptions().untilAsserted(assertion);
-  }
-
   private void restart(Runnable meanwhile) {
     operator.close();
     meanwhile.run();
@@ -85,11 +84,11 @@ class SupervisionTest {
   }
 
   private void awaitCondition(String name, String type, String expected) {
-    eventually(() -> assertThat(api.condition(name, type)).startsWith(expected));
+    EVENTUALLY.untilAsserted(() -> assertThat(api.condition(name, type)).startsWith(expected));
   }
 
   private void awaitGeneration(String name, long generation) {
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(api.pipeline(name).getStatus().observedGeneration).isEqualTo(generation));
   }
 
@@ -107,7 +106,7 @@ class SupervisionTest {
 
   private void awaitPolls() {
     var before = worker.requestCount();
-    eventually(() -> assertThat(worker.requestCount()).isGreaterThan(before + 2));
+    EVENTUALLY.untilAsserted(() -> assertThat(worker.requestCount()).isGreaterThan(before + 2));
   }
 
   private List<String> events(String reason) {
@@ -127,14 +126,14 @@ class SupervisionTest {
             "fenced",
             new Incarnation("security", "p", "a", "p-a-0", 1),
             "in");
-    eventually(() -> assertThat(member.poll()).isNotEmpty());
+    EVENTUALLY.untilAsserted(() -> assertThat(member.poll()).isNotEmpty());
 
     restart(() -> api.edit("p", INVALID));
     awaitCondition("p", "SpecValid", "False");
     restart(member::die);
     api.restarted("p-a-0", "{\"boot\":1}\n");
 
-    eventually(() -> assertThat(events("WorkerFenced")).hasSize(1));
+    EVENTUALLY.untilAsserted(() -> assertThat(events("WorkerFenced")).hasSize(1));
     awaitCondition("p", "KafkaUnreachable", "False");
   }
 
@@ -219,7 +218,8 @@ class SupervisionTest {
     worker.setReport(Report.of("p-a-1", 1).outsideTheGroup().report());
     api.pod("p-a", "p-a-1", worker.port());
     api.ready("p-a-1");
-    eventually(() -> assertThat(api.deployment("p-a").getSpec().getPaused()).isTrue());
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.deployment("p-a").getSpec().getPaused()).isTrue());
   }
 
   @Test
@@ -239,12 +239,13 @@ class SupervisionTest {
     awaitGeneration("older", 3);
     apply("p", "replicas: 3, group: contested");
 
-    eventually(() -> assertThat(replicas()).isEqualTo(3));
+    EVENTUALLY.untilAsserted(() -> assertThat(replicas()).isEqualTo(3));
     assertThat(api.deployment("older-a")).isEqualTo(before);
     assertThat(events("UsedByAnotherPipeline")).isEmpty();
 
     apply("p", "replicas: 3, group: another");
-    eventually(() -> assertThat(api.deployment("older-a").getSpec().getReplicas()).isEqualTo(2));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.deployment("older-a").getSpec().getReplicas()).isEqualTo(2));
   }
 
   @ParameterizedTest
@@ -266,7 +267,7 @@ class SupervisionTest {
           api.client.resource(withoutStoredSpec).updateStatus();
           api.edit("p", edit);
         });
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(api.condition("p", "Progressing"))
                 .isIn("False Paused", "False SpecInvalid"));
@@ -319,7 +320,8 @@ class SupervisionTest {
 
     apply("p", "replicas: 2, concurrency: 4");
 
-    eventually(() -> assertThat(api.deployment("p-a").getSpec().getPaused()).isNull());
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.deployment("p-a").getSpec().getPaused()).isNull());
   }
 
   @Test
@@ -330,7 +332,7 @@ class SupervisionTest {
 
     api.client.apps().deployments().inNamespace(MockApiServer.NAMESPACE).withName("p-a").scale(9);
 
-    eventually(() -> assertThat(replicas()).isEqualTo(2));
+    EVENTUALLY.untilAsserted(() -> assertThat(replicas()).isEqualTo(2));
   }
 
   @Test
@@ -352,7 +354,8 @@ class SupervisionTest {
                   .join());
       awaitPolls();
 
-      eventually(() -> assertThat(admin.listTopics().names().get()).contains("managed"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(admin.listTopics().names().get()).contains("managed"));
     }
   }
 
@@ -369,7 +372,7 @@ class SupervisionTest {
     assertThat(api.pipeline("p").getStatus().stages.get(0).group).isEqualTo("before");
 
     api.dispatcher.failNext("", "", 0, 0);
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(api.pipeline("p").getStatus().stages.get(0).group).isEqualTo("after"));
     assertThat(api.condition("p", "Ready")).startsWith("False");
     api.rollOut("p-a", 1);
@@ -385,7 +388,7 @@ class SupervisionTest {
 
     api.client.resource(api.deployment("p-a")).scale(9);
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(events("ChangeReverted")).anyMatch(text -> text.contains("spec.replicas")));
     assertThat(events("ChangeReverted")).hasSize(1);
@@ -409,7 +412,7 @@ class SupervisionTest {
       api.dispatcher.failNext("", "", 0, 0);
       api.ready("p-a-0");
       worker.setReport(Report.of("p-a-0", 1).role(WorkerRole.STANDBY).report());
-      eventually(() -> assertThat(worker.roleRequestCount()).isPositive());
+      EVENTUALLY.untilAsserted(() -> assertThat(worker.roleRequestCount()).isPositive());
     }
   }
 
@@ -437,7 +440,7 @@ class SupervisionTest {
         {"spec": {"kafka": {"topics": {"replicationFactor": 3}}, "audit": {"topic": "audit"}}}
         """);
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(events("ReplicationFactorReduced"))
                 .anyMatch(text -> text.contains("audit")));
@@ -448,7 +451,7 @@ class SupervisionTest {
     run("replicas: 1");
     awaitPolls();
     api.restarted("p-a-0", "{\"boot\":1}\n");
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(OperatorHttp.statusPage(operator, "p")).contains("its container exited"));
 
     api.client.resource(api.pipeline("p")).delete();

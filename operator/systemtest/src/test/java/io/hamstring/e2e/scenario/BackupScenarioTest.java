@@ -31,7 +31,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +46,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @Tag("mirror")
 class BackupScenarioTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions();
 
   /** How many payments each partition gets at a time. */
   private static final int ROUND = 10;
@@ -109,9 +112,10 @@ class BackupScenarioTest {
     pipeline.awaitNoLag();
     shell.run(steps.next());
     var describeGroups = steps.next();
-    eventually(() -> assertThat(lagsIn(shell.run(describeGroups))).containsExactly(0, 0, 0, 0));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(lagsIn(shell.run(describeGroups))).containsExactly(0, 0, 0, 0));
     var compareEnds = steps.next();
-    eventually(() -> assertThat(shell.run(compareEnds)).isEmpty());
+    EVENTUALLY.untilAsserted(() -> assertThat(shell.run(compareEnds)).isEmpty());
     mirror.stopCopying();
     bank.send(mirror.kafka(), inPartitions(bank.next(1), 2));
     follow(mirror.sectionOf("### Partitions without a mirrored offset"));
@@ -123,7 +127,8 @@ class BackupScenarioTest {
 
     awaitResults(mirror.kafka(), all(first, mirrored, later), all(first, mirrored, later));
     assertThat(valuesOf(mirror.kafka(), DEAD_LETTERS)).containsExactly(first.get(0).json());
-    eventually(() -> assertThat(problemsOf(pipeline.pipeline(), "StateDegraded")).isEmpty());
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(problemsOf(pipeline.pipeline(), "StateDegraded")).isEmpty());
     assertThat(losses).isEmpty();
   }
 
@@ -131,13 +136,15 @@ class BackupScenarioTest {
   @Test
   void afterAFailoverOneStageRepeatsRecordsAndTheOtherSkipsThem() throws Exception {
     var mirror = closedLater(new Mirror(shell));
-    eventually(() -> assertThat(mirror.offsetsOf(COUNTER)).hasSize(3).containsOnly((long) ROUND));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(mirror.offsetsOf(COUNTER)).hasSize(3).containsOnly((long) ROUND));
     var member = closedLater(mirror.join(COUNTER, INPUT));
     var afterTheOffsets = bank.pay(oldKafka, ROUND);
     awaitResults(oldKafka, all(first, afterTheOffsets), all(first, afterTheOffsets));
     for (var topic : List.of(INPUT, OUTPUT, COUNTER + "-changelog-" + INPUT)) {
       var original = valuesOf(oldKafka, topic);
-      eventually(() -> assertThat(valuesOf(mirror.kafka(), topic)).hasSameSizeAs(original));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(valuesOf(mirror.kafka(), topic)).hasSameSizeAs(original));
     }
     oldKafka.kill();
     var unprocessed = bank.pay(mirror.kafka(), 2);
@@ -184,7 +191,7 @@ class BackupScenarioTest {
     }
     var remedy = ManualSection.of("backup.md", "### Reset SQL offsets").blocks("sql").get(0);
     database.query(DATABASE, remedy);
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(problemsOf(pipeline.pipeline(), "DataLoss"))
                 .noneMatch(one -> one.contains("DatabaseAhead")));
@@ -201,7 +208,7 @@ class BackupScenarioTest {
 
     follow(ManualSection.of("backup.md", "## Back up a pipeline"));
     pipeline.delete();
-    eventually(() -> assertThat(pipeline.podNames()).isEmpty());
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.podNames()).isEmpty());
     var end = new OffsetAndMetadata(ROUND);
     var offsets =
         Map.of(
@@ -251,7 +258,7 @@ class BackupScenarioTest {
   }
 
   private void awaitResults(BrokerProcess kafka, List<Payment> counted, List<Payment> booked) {
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> {
           bank.assertCounted(kafka, counted);
           bank.assertBooked(booked);
@@ -259,17 +266,9 @@ class BackupScenarioTest {
   }
 
   private void awaitProblem(String type, String reason, String words) {
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(problemsOf(pipeline.pipeline(), type))
                 .anyMatch(one -> one.startsWith(reason) && one.contains(words)));
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofSeconds(1))
-        .ignoreExceptions()
-        .untilAsserted(assertion);
   }
 }
