@@ -18,10 +18,13 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 
 /** The routine operations of a Kafka administrator. Each method returns when Kafka has settled. */
 record BrokerMaintenance(BrokerCluster brokers, Admin admin) {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions();
 
   void rollingRestart() {
     for (var node : brokers.nodes()) {
@@ -39,7 +42,7 @@ record BrokerMaintenance(BrokerCluster brokers, Admin admin) {
       plan.put(partition, Optional.of(new NewPartitionReassignment(replicas.apply(partition))));
     }
     admin.alterPartitionReassignments(plan).all().get();
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> {
           admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
           assertThat(partitions())
@@ -55,7 +58,7 @@ record BrokerMaintenance(BrokerCluster brokers, Admin admin) {
   }
 
   void awaitInSync() {
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(partitions().values())
                 .allMatch(info -> info.isr().size() == info.replicas().size()));
@@ -76,13 +79,5 @@ record BrokerMaintenance(BrokerCluster brokers, Admin admin) {
               info -> partitions.put(new TopicPartition(topic.name(), info.partition()), info));
     }
     return partitions;
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofSeconds(1))
-        .ignoreExceptions()
-        .untilAsserted(assertion);
   }
 }

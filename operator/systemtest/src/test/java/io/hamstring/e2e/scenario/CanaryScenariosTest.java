@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +26,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Canary trials of versions that fail on some records, with real workers and a real broker. */
 @Tag("nightly")
 class CanaryScenariosTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofMinutes(4)).pollInterval(Duration.ofMillis(500));
 
   @TempDir static Path folder;
 
@@ -53,7 +56,7 @@ class CanaryScenariosTest {
     var sent = new ArrayList<String>();
 
     pipeline.edit("stage: {config: {rejected: refund}}");
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> {
           var value = (sent.size() % 40 == 0 ? "refund-" : "order-") + sent.size();
           sent.add(value);
@@ -62,8 +65,8 @@ class CanaryScenariosTest {
         });
 
     pipeline.awaitCondition("Stalled", "True", "RolloutFailed", "failed twice on valid records");
-    eventually(() -> assertThat(pipeline.podNames()).isEqualTo(old));
-    eventually(() -> assertThat(pipeline.outputs()).isEqualTo(sent));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.podNames()).isEqualTo(old));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).isEqualTo(sent));
     pipeline.delete();
   }
 
@@ -79,7 +82,7 @@ class CanaryScenariosTest {
 
     var discarded = IntStream.range(0, 50).mapToObj(half -> records.get(2 * half)).toList();
     var valid = records.stream().filter(value -> !discarded.contains(value)).toList();
-    eventually(() -> assertThat(pipeline.outputs().size()).isEqualTo(valid.size()));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs().size()).isEqualTo(valid.size()));
     assertThat(pipeline.outputs()).isEqualTo(valid);
     assertThat(CommittedRecords.of(pipeline.cluster().bootstrapServers(), "fix-dead"))
         .extracting(record -> new String(record.value(), StandardCharsets.UTF_8))
@@ -100,14 +103,14 @@ class CanaryScenariosTest {
 
     pipeline.edit("stage: {onPoison: {%s}}".formatted(onPoison));
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> {
           states.add(versionState(pipeline));
           assertThat(states).containsSubsequence("OnTrial", "Proven");
         });
     assertThat(states).containsOnly("OnTrial", "Proven");
     var valid = records.stream().filter(value -> value.startsWith("order")).toList();
-    eventually(() -> assertThat(pipeline.outputs()).isEqualTo(valid));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).isEqualTo(valid));
     pipeline.delete();
   }
 
@@ -129,12 +132,5 @@ class CanaryScenariosTest {
 
   private static String versionState(ScenarioPipeline pipeline) {
     return pipeline.pipeline().getStatus().stages.get(0).versionState;
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofMinutes(4))
-        .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(assertion);
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Rollouts and replays with real workers and a real broker. */
 @Tag("nightly")
 class ChangeScenariosTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofMillis(500));
 
   private static final String ONE_PARTITION = "kafka: {topics: {partitions: 1}}";
   private static final String MALFORMED = "big:no-number-";
@@ -58,7 +61,7 @@ class ChangeScenariosTest {
     var sent = new ArrayList<String>();
 
     pipeline.edit("stage: {config: {failing: 'a wrong setting'}}");
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> {
           sent.add("record " + sent.size());
           pipeline.send(0, Stream.of(sent.get(sent.size() - 1)));
@@ -68,13 +71,13 @@ class ChangeScenariosTest {
 
     pipeline.awaitCondition(
         "Stalled", "True", "RolloutFailed", "the setting stage.config.failing", "a wrong setting");
-    eventually(() -> assertThat(pipeline.outputs()).isEqualTo(sent));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).isEqualTo(sent));
     pipeline.edit("stage: {config: {failing: null, unready: 'a missing table'}}");
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> pipeline.awaitCondition("Stalled", "True", "RolloutFailed", "a missing table"));
 
     pipeline.edit("stage: {config: null}");
-    eventually(() -> assertThat(pipeline.podNames()).isEqualTo(old));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.podNames()).isEqualTo(old));
     pipeline.delete();
   }
 
@@ -85,14 +88,14 @@ class ChangeScenariosTest {
     pipeline.awaitCondition("PoisonRecords", "True", "PartitionBlocked");
 
     replay(pipeline, "one", "action: skip, offsets: [{topic: moved-in, partition: 0, offset: 1}]");
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("a", "b"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("a", "b"));
 
     var rewind = replay(pipeline, "two", "action: fromTime, time: '2000-01-01T00:00:00Z'");
 
     assertThat(rewind.partitions)
         .extracting(one -> one.formerOffset + " to " + one.offset)
         .containsExactly("3 to 0");
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("a", "b", "a"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("a", "b", "a"));
     pipeline.delete();
   }
 
@@ -101,7 +104,7 @@ class ChangeScenariosTest {
     var pipeline =
         start("cured", "stage: {onPoison: {deadLetterTopic: cured-dead, outageTolerance: 1s}}");
     pipeline.send(0, Stream.of("poison:1", "poison:2", "a"));
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("a"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("a"));
     replay(pipeline, "too-early", "action: deadLetters");
     assertThat(pipeline.outputs()).containsExactly("a");
 
@@ -134,7 +137,7 @@ class ChangeScenariosTest {
 
     pipeline.edit("stage: {config: {cured: true}}");
 
-    eventually(() -> assertThat(pipeline.outputs()).hasSameSizeAs(kept));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).hasSameSizeAs(kept));
     awaitVersionState(pipeline, "Proven");
     assertThat(pipeline.outputs()).containsExactlyInAnyOrderElementsOf(kept);
     assertThat(deadLetters(pipeline)).containsExactlyInAnyOrderElementsOf(lost);
@@ -147,7 +150,7 @@ class ChangeScenariosTest {
 
     replay(pipeline, "one", "action: skip, offsets: [{topic: passed-in, partition: 0, offset: 2}]");
 
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("poison"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("poison"));
     awaitVersionState(pipeline, "Proven");
     assertThat(deadLetters(pipeline)).isEqualTo(numbered(MALFORMED, 2));
     pipeline.delete();
@@ -161,7 +164,7 @@ class ChangeScenariosTest {
 
     pipeline.edit(limit("raised", 1_000));
 
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("poison"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("poison"));
     awaitVersionState(pipeline, "Proven");
     assertThat(deadLetters(pipeline)).isEqualTo(bad);
     pipeline.delete();
@@ -174,7 +177,8 @@ class ChangeScenariosTest {
     pipeline.send(0, Stream.concat(bad.stream(), Stream.of("poison")));
     pipeline.awaitCondition("PoisonRecords", "True", "PartitionBlocked");
     pipeline.edit("stage: {config: {cured: true}}");
-    eventually(() -> assertThat(pipeline.podNames()).doesNotContainAnyElementsOf(old));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(pipeline.podNames()).doesNotContainAnyElementsOf(old));
     pipeline.awaitCondition("PoisonRecords", "True", "PartitionBlocked", "onPoison.maxConsecutive");
     awaitVersionState(pipeline, "OnTrial");
     return pipeline;
@@ -197,7 +201,7 @@ class ChangeScenariosTest {
   }
 
   private static void awaitVersionState(ScenarioPipeline pipeline, String state) {
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(pipeline.pipeline().getStatus().stages.get(0).versionState)
                 .isEqualTo(state));
@@ -207,23 +211,25 @@ class ChangeScenariosTest {
   void requestsKeepDiscardAndClearTheState() {
     var pipeline = start("decided", COUNTER);
     pipeline.send(0, Stream.of("a", "b"));
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("1", "2"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("1", "2"));
 
     setOffsetWithATool(pipeline, 2);
     replay(pipeline, "keep", "action: keepState");
     pipeline.send(0, Stream.of("c"));
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3"));
 
     setOffsetWithATool(pipeline, 3);
     replay(pipeline, "discard", "action: discardState");
     pipeline.send(0, Stream.of("d"));
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3", "1"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3", "1"));
 
     replay(
         pipeline,
         "back",
         "action: fromOffsets, offsets: [{topic: decided-in, partition: 0, offset: 2}]");
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3", "1", "1", "2"));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(pipeline.outputs()).containsExactly("1", "2", "3", "1", "1", "2"));
     pipeline.delete();
   }
 
@@ -240,7 +246,7 @@ class ChangeScenariosTest {
         "again",
         "action: fromOffsets, offsets: [{topic: retried-in, partition: 0, offset: 1}]");
 
-    eventually(() -> assertThat(pipeline.outputs()).containsExactly("1", "2"));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.outputs()).containsExactly("1", "2"));
     pipeline.delete();
   }
 
@@ -248,12 +254,12 @@ class ChangeScenariosTest {
     pipeline.edit("suspend: true");
     var offsets = Map.of(new TopicPartition(pipeline.input(), 0), new OffsetAndMetadata(offset));
     // Kafka refuses this until the worker has left.
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(pipeline.admin().alterConsumerGroupOffsets(pipeline.group(), offsets).all())
                 .succeedsWithin(Duration.ofSeconds(10)));
     pipeline.edit("suspend: false");
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(pipeline.pipeline().getStatus().conditions)
                 .anyMatch(
@@ -270,7 +276,7 @@ class ChangeScenariosTest {
 
   private static ReplayStatus replay(ScenarioPipeline pipeline, String id, String fields) {
     pipeline.edit("replays: [{stage: work, id: %s, %s}]".formatted(id, fields));
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(pipeline.pipeline().getStatus().replays)
                 .extracting(one -> one.id + " " + one.phase + ": " + one.message)
@@ -279,12 +285,5 @@ class ChangeScenariosTest {
         .filter(one -> one.id.equals(id))
         .findFirst()
         .orElseThrow();
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofSeconds(90))
-        .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(assertion);
   }
 }

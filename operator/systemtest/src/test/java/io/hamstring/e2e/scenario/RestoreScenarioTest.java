@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @Tag("sql")
 class RestoreScenarioTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofMillis(500));
 
   private static final String PASSWORD = "secret";
   private static final String DATABASE = "postgres";
@@ -93,7 +96,8 @@ class RestoreScenarioTest {
     restore(older);
     pipeline.awaitCondition("DataLoss", "True", "DeliveriesLost", "130 to 200", "fromDatabase");
     restore(newer);
-    eventually(() -> pipeline.awaitCondition("DataLoss", "True", "DeliveriesLost", "160 to 200"));
+    EVENTUALLY.untilAsserted(
+        () -> pipeline.awaitCondition("DataLoss", "True", "DeliveriesLost", "160 to 200"));
     assertThat(followTheManual(newer)).contains("would apply up to 41 records");
 
     assertThat(followTheManual(beforeTheStage)).contains("would apply up to 101 records");
@@ -147,13 +151,6 @@ class RestoreScenarioTest {
   }
 
   private void awaitBalance(long sum) {
-    eventually(() -> assertThat(balance()).isEqualTo(sum));
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofSeconds(90))
-        .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(assertion);
+    EVENTUALLY.untilAsserted(() -> assertThat(balance()).isEqualTo(sum));
   }
 }

@@ -36,7 +36,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +54,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 @Tag("routine")
 class RoutineOperationsTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions();
 
   private static final TopicPartition STALE_INPUT = new TopicPartition(INPUT, 0);
   private static final List<String> STAGES = List.of("counter", "balances");
@@ -118,7 +121,7 @@ class RoutineOperationsTest {
             "fencing: {enabled: true}",
             "kafka: {bootstrapServers: '%s', topics: {replicationFactor: 3}}"
                 .formatted(brokers.bootstrapServers()));
-    eventually(() -> assertThat(pipeline.pipeline().getStatus().stages).hasSize(2));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.pipeline().getStatus().stages).hasSize(2));
     dataLoss = ReportedProblems.recordDataLoss(pipeline);
     // Omits the invalid first payment, whose dead letter raises PoisonRecords for ten minutes.
     bank.next(1);
@@ -127,7 +130,7 @@ class RoutineOperationsTest {
   private void startPipeline() {
     createPipeline(false);
     scaleStagesTo(2);
-    eventually(
+    EVENTUALLY.untilAsserted(
         () ->
             assertThat(pipeline.pipeline().getStatus().stages)
                 .allMatch(stage -> stage.readyReplicas == 2));
@@ -154,7 +157,7 @@ class RoutineOperationsTest {
     assertExactResults();
 
     runThrough(new Isolation(Set.of(Role.INPUT_LEADER), Activity.BUSY));
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(ReportedProblems.problemsOf(pipeline.pipeline(), "Healthy")).isNotEmpty());
     assertThat(dataLoss).isEmpty();
   }
@@ -178,7 +181,7 @@ class RoutineOperationsTest {
 
     runThrough(isolation);
 
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> assertThat(ReportedProblems.problemsOf(pipeline.pipeline(), "Ready")).isNotEmpty());
     assertThat(dataLoss).as("seed %d", seed).isEmpty();
   }
@@ -197,13 +200,14 @@ class RoutineOperationsTest {
     logEnd(staleView);
     if (isolation.activity() == Activity.SUSPENDED) {
       pipeline.edit("suspend: true");
-      eventually(() -> assertThat(pipeline.podNames()).isEmpty());
+      EVENTUALLY.untilAsserted(() -> assertThat(pipeline.podNames()).isEmpty());
     }
     Operation cut =
         () -> {
           assertNoDataLossFor(Duration.ofSeconds(5));
           network.isolate(stale);
-          eventually(() -> assertThat(brokersKnownTo(brokers.node(other))).hasSize(2));
+          EVENTUALLY.untilAsserted(
+              () -> assertThat(brokersKnownTo(brokers.node(other))).hasSize(2));
         };
     if (isolation.activity() == Activity.BUSY) {
       underTraffic(cut);
@@ -258,7 +262,8 @@ class RoutineOperationsTest {
                 .inNamespace(ScenarioPipeline.NAMESPACE)
                 .withName(pod)
                 .delete());
-    eventually(() -> assertThat(pipeline.podNames()).doesNotContainAnyElementsOf(pods));
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(pipeline.podNames()).doesNotContainAnyElementsOf(pods));
   }
 
   private void scaleStagesTo(int replicas) {
@@ -317,7 +322,7 @@ class RoutineOperationsTest {
 
   private void assertExactResults() {
     producer.flush();
-    eventually(
+    EVENTUALLY.untilAsserted(
         () -> {
           bank.assertBooked(payments);
           bank.assertCounted(brokers.node(1), payments);
@@ -328,13 +333,5 @@ class RoutineOperationsTest {
   private <T extends AutoCloseable> T closedLater(T part) {
     started.push(part);
     return part;
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofMinutes(3))
-        .pollInterval(Duration.ofSeconds(1))
-        .ignoreExceptions()
-        .untilAsserted(assertion);
   }
 }

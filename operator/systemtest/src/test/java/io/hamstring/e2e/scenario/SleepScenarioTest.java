@@ -18,7 +18,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.core.ThrowingRunnable;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** A stage with state sleeps and wakes with real workers. Its five idle minutes last 15 seconds. */
 @Tag("nightly")
 class SleepScenarioTest {
+
+  private static final ConditionFactory EVENTUALLY =
+      await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(500));
 
   private static final Duration LONGER_THAN_THE_WAIT_FOR_LAG = Duration.ofSeconds(6);
 
@@ -62,7 +65,8 @@ class SleepScenarioTest {
           "has not scaled its Deployment up; fix the problem reported in the Progressing"
               + " condition");
       setPaused(false);
-      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2"));
       awaitSleep();
 
       pipeline.edit("stage: {batch: {size: 7}}");
@@ -77,7 +81,8 @@ class SleepScenarioTest {
           .get();
       awaitWorker();
       pipeline.send(0, Stream.of("third"));
-      awaitAssertion(() -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2", "3"));
+      EVENTUALLY.untilAsserted(
+          () -> assertThat(pipeline.outputs()).containsExactlyInAnyOrder("1", "2", "3"));
     }
   }
 
@@ -102,11 +107,11 @@ class SleepScenarioTest {
       pipeline.send(0, records.stream().skip(200));
 
       var good = records.stream().filter(record -> !record.endsWith("99")).toList();
-      awaitAssertion(
+      EVENTUALLY.untilAsserted(
           () ->
               assertThat(pipeline.pipeline().getStatus().stages.get(0).versionState)
                   .isEqualTo("OnTrial"));
-      awaitAssertion(
+      EVENTUALLY.untilAsserted(
           () -> assertThat(pipeline.outputs()).containsExactlyInAnyOrderElementsOf(good));
       assertThat(
               pipeline
@@ -154,11 +159,11 @@ class SleepScenarioTest {
   }
 
   private void awaitWorker() {
-    awaitAssertion(() -> assertThat(pipeline.podNames()).hasSize(1));
+    EVENTUALLY.untilAsserted(() -> assertThat(pipeline.podNames()).hasSize(1));
   }
 
   private void awaitSleep() {
-    awaitAssertion(this::assertSleepsWithoutProblems);
+    EVENTUALLY.untilAsserted(this::assertSleepsWithoutProblems);
   }
 
   private void assertSleepsWithoutProblems() {
@@ -172,12 +177,5 @@ class SleepScenarioTest {
             "Progressing=False: all workers run the current spec");
     assertThat(status.stages.get(0).scaling.reason).isEqualTo("Sleeping");
     assertThat(pipeline.podNames()).isEmpty();
-  }
-
-  private static void awaitAssertion(ThrowingRunnable assertion) {
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(assertion);
   }
 }
