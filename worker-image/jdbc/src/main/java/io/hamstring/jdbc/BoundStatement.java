@@ -37,7 +37,10 @@ record BoundStatement(String sql, List<Object> values) {
     return rows;
   }
 
-  /** Sets the parameters of a statement that ends with this one. */
+  /**
+   * Binds the values, starting at {@code firstIndex}, in a larger statement that ends with this
+   * one.
+   */
   void bind(PreparedStatement statement, int firstIndex) throws SQLException {
     int index = firstIndex;
     for (var value : values) {

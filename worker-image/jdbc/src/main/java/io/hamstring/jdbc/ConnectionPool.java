@@ -15,35 +15,35 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Creates the pool of a stage. It reads the credentials for each new connection, so a changed
- * password needs no restart.
+ * Creates a stage's connection pool. The credentials are read for each new connection, so a
+ * password change requires no restart.
  */
 record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
 
-  /** A connection that is dead must leave time to open another. */
+  /** Kept short, so that detecting a dead connection leaves time to open a new one. */
   private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
 
   private static final String SOCKET_TIMEOUT = "socketTimeout";
 
-  /** It connects only when it is used. */
+  /** Creates the pool, which connects on first use. */
   HikariDataSource open(Stage stage) {
     requireDriver();
     var config = new HikariConfig();
     config.setPoolName(stage.name());
     config.setJdbcUrl(settings.url());
     config.setCredentialsProvider(this::credentials);
-    // One more for the search for lost deliveries.
+    // One extra connection for the periodic check for lost deliveries.
     config.setMaximumPoolSize(stage.concurrency() + 1);
     config.setMinimumIdle(0);
     config.setInitializationFailTimeout(-1);
     config.setConnectionTimeout(JdbcSink.CHECK_TIMEOUT.toMillis());
     config.setValidationTimeout(VALIDATION_TIMEOUT.toMillis());
     socketTimeout().ifPresent(value -> config.addDataSourceProperty(SOCKET_TIMEOUT, value));
-    // Options in the URL win over these.
+    // Options in the URL take precedence over these.
     if (settings.url().startsWith(SqlStageSettings.POSTGRESQL_URL)) {
       config.addDataSourceProperty("ApplicationName", stage.group());
-      // A statement that stays prepared keeps the former type of a column, and fails behind a
-      // pooler.
+      // A server-side prepared statement keeps a column's old type after a schema change, and fails
+      // behind a connection pooler.
       config.addDataSourceProperty("prepareThreshold", "0");
       if (settings.preparesForEachBatch()) {
         config.addDataSourceProperty("preparedStatementCacheQueries", "0");
@@ -58,13 +58,13 @@ record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
   }
 
   /**
-   * Limits each wait of a login, in the driver's unit. The pool opens one connection at a time, so
-   * a login without an answer would block all later ones. Transactions set their own limit. Other
-   * drivers get only JDBC's login timeout, which the pool derives from its own.
+   * The socket timeout for logins, in the driver's unit. The pool opens one connection at a time,
+   * so a hanging login would block all later ones. Transactions set their own timeout. Other
+   * drivers only get JDBC's login timeout, which the pool derives from its connection timeout.
    */
   private Optional<String> socketTimeout() {
     var url = settings.url();
-    // MySQL's driver would prefer our value to that of the URL.
+    // Keep a timeout set in the URL, which MySQL's driver would otherwise override with this one.
     if (url.contains(SOCKET_TIMEOUT + "=")) {
       return Optional.empty();
     }

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a transaction has made of the records of a batch.
+ * The outcome of a database transaction for the records of a batch.
  *
- * @param rejections those that an earlier owner has stored
- * @param leftOut the offsets of records that count as not delivered by this run of the stage
+ * @param rejections the rejections stored by an earlier owner
+ * @param leftOut the offsets of skipped records, which do not count as delivered by this run of the
+ *     stage
  */
 record Delivery(List<Rejection> rejections, Set<Long> leftOut) {
 

@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What differs between databases.
+ * The database-specific parts of the sink.
  *
- * <p>In PostgreSQL, the next owner ends the session that holds the partition's advisory lock. A
- * session that waits for the rest of a JDBC batch is not idle, so the server's timeout would not
- * end it.
+ * <p>In PostgreSQL, a partition's next owner terminates the session that holds the partition's
+ * advisory lock. A session that waits for the rest of a JDBC batch is not idle, so the server's
+ * timeout would not end it.
  */
 enum Dialect {
 
@@ -32,12 +32,15 @@ enum Dialect {
   STANDARD,
 
   /**
-   * Ends the session of a frozen worker. {@code idle_in_transaction_session_timeout} would not: a
-   * session that waits for the rest of a JDBC batch does not count as idle.
+   * Terminates a frozen worker's session explicitly. {@code idle_in_transaction_session_timeout} is
+   * not enough, because a session that is waiting for the rest of a JDBC batch does not count as
+   * idle.
    */
   POSTGRESQL {
 
-    /** It ends with the transaction, so it also works behind PgBouncer. */
+    /**
+     * Sets the lock timeout for the current transaction only, so it also works behind PgBouncer.
+     */
     private static final String LIMIT_LOCK_WAITS = "set_config('lock_timeout', ?, true)";
 
     @Override
@@ -48,7 +51,10 @@ enum Dialect {
       }
     }
 
-    /** Unlike the lock of a row, an advisory lock shows who holds it, and only a sink takes it. */
+    /**
+     * Takes an advisory lock, which unlike a row lock reveals its holder and is only ever taken by
+     * a sink.
+     */
     @Override
     int claim(Session session, String partition, BoundStatement first) throws SQLException {
       var connection = session.connection();
@@ -69,7 +75,7 @@ enum Dialect {
       }
     }
 
-    /** All three statements share one round trip. */
+    /** Takes the lock, runs the first statement and sets the savepoint, all in one round trip. */
     private int lock(Connection connection, long key, BoundStatement first) throws SQLException {
       try (var statement =
           connection.prepareStatement(
@@ -116,7 +122,10 @@ enum Dialect {
       return text.indexOf(0) < 0;
     }
 
-    /** The server then reads the text as the type that the statement needs there. */
+    /**
+     * Binds every value as untyped text, which the server converts to the type that the statement
+     * requires.
+     */
     @Override
     void bind(PreparedStatement statement, int index, Object value) throws SQLException {
       var text = value instanceof OffsetDateTime time ? ISO_OFFSET_DATE_TIME.format(time) : value;
@@ -125,14 +134,18 @@ enum Dialect {
   },
 
   /**
-   * MySQL and MariaDB. A named lock shows the session of a frozen worker, and outlasts a deadlock.
+   * MySQL and MariaDB. A named lock identifies the session of a frozen worker, and survives a
+   * deadlock.
    *
-   * <p>The writer keeps the session's own timeouts. A lock timeout undoes only its statement here,
-   * so a shorter one would lose rows of code that catches it.
+   * <p>The writer keeps the session's own timeouts. In MySQL, a lock timeout rolls back only the
+   * statement, so a shorter timeout would lose rows if the user's code catches the error.
    */
   MYSQL {
 
-    /** With the default isolation, a read after a lock would see the rows from before it. */
+    /**
+     * Uses READ COMMITTED, because with the default isolation level a read after acquiring a lock
+     * would see an older snapshot.
+     */
     @Override
     void beginCheck(Session session) throws SQLException {
       var connection = session.connection();
@@ -144,7 +157,7 @@ enum Dialect {
 
     @Override
     int claim(Session session, String partition, BoundStatement first) throws SQLException {
-      // All databases of a server share the names of locks.
+      // Include the database name, because lock names are global to the server.
       long key = lockKey(partition + " in " + session.connection().getCatalog());
       MySqlStatements.lock(session, "hamstring_" + Long.toHexString(key), partition);
       int changed = super.claim(session, partition, first);
@@ -160,7 +173,10 @@ enum Dialect {
       return false;
     }
 
-    /** InnoDB has locked the gap, in which other partitions would wait to add their rows. */
+    /**
+     * Rolls back to release InnoDB's gap lock, which would block other partitions from inserting
+     * their rows.
+     */
     @Override
     void unlockMissingRow(Connection connection) throws SQLException {
       connection.rollback();
@@ -215,7 +231,10 @@ enum Dialect {
   /** How long a statement waits for a lock. */
   static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
 
-  /** It shows whether a transaction is still the one that has claimed the partition. */
+  /**
+   * Sets the savepoint whose existence proves that the transaction that claimed the partition is
+   * still open.
+   */
   static final String SAVEPOINT = "SAVEPOINT hamstring_writer";
 
   private static final Logger LOG = LoggerFactory.getLogger(Dialect.class);
@@ -229,14 +248,18 @@ enum Dialect {
   }
 
   /**
-   * The SQL state, or a more precise one for the vendor's code. A failure may have no connection.
+   * The SQLSTATE, or a more precise one derived from the vendor code. Static, because a failure can
+   * occur without a connection.
    */
   static String stateOf(SQLException failure) {
     return MySqlErrors.preciseState(failure)
         .orElse(Objects.requireNonNullElse(failure.getSQLState(), ""));
   }
 
-  /** The states are those of the standard, of PostgreSQL outside of a transaction, and of H2. */
+  /**
+   * Matches the SQLSTATEs of the SQL standard, of PostgreSQL outside a transaction and of H2, and
+   * MySQL's error code.
+   */
   static boolean isMissingSavepoint(SQLException failure) {
     return stateOf(failure).matches("3B001|25P01|90063") || MySqlErrors.isMissingSavepoint(failure);
   }
@@ -245,21 +268,21 @@ enum Dialect {
     return MySqlErrors.isLostOptimisticLock(failure);
   }
 
-  /** Whether the exception's class may wrongly say that the connection has failed. */
+  /** Whether the exception's class may wrongly indicate a connection failure. */
   static boolean hasMisleadingClass(SQLException failure) {
     return MySqlErrors.isAboutStatement(failure) || MySqlErrors.preciseState(failure).isPresent();
   }
 
-  /** Begins a transaction without the user's code, and applies {@link #LOCK_TIMEOUT} to it. */
+  /** Begins a transaction that runs no user code, and applies {@link #LOCK_TIMEOUT} to it. */
   void beginCheck(Session session) throws SQLException {}
 
   /**
-   * Begins a transaction of a partition, limits its waits for locks, and sets the {@link
-   * #SAVEPOINT}. It removes an earlier owner that is still in its transaction after {@link
-   * #LOCK_TIMEOUT}.
+   * Begins a partition's transaction, limits its lock waits, and sets the {@link #SAVEPOINT}. If a
+   * previous owner is still in its transaction after {@link #LOCK_TIMEOUT}, that owner's session is
+   * terminated.
    *
-   * @param partition names the group and the partition
-   * @return the number of rows that the transaction's first statement has changed
+   * @param partition identifies the group and the partition
+   * @return the number of rows changed by the transaction's first statement
    */
   int claim(Session session, String partition, BoundStatement first) throws SQLException {
     var connection = session.connection();
@@ -267,7 +290,8 @@ enum Dialect {
     try (var statement = connection.createStatement()) {
       statement.execute(SAVEPOINT);
     } catch (SQLException refused) {
-      // The database lacks this command, or the next statement fails for the same cause.
+      // Either the database does not support savepoints, or the next statement fails for the same
+      // reason.
       LOG.debug("cannot set a savepoint", refused);
     }
     return changed;
@@ -275,36 +299,46 @@ enum Dialect {
 
   /**
    * Whether an error fails all later statements of its transaction. If the writer has swallowed
-   * one, a commit would then roll back and report success.
+   * such an error, a commit would then roll back and report success.
    */
   boolean failsAfterError() {
     return false;
   }
 
-  /** Whether a transaction that has ended with this failure was rolled back, without a check. */
+  /**
+   * Whether this failure implies that the transaction was rolled back, so that the savepoint need
+   * not be checked.
+   */
   boolean explainsEndOfTransaction(DatabaseFailure failure) {
     return failure == DatabaseFailure.BUSY || failure == DatabaseFailure.UNREACHABLE;
   }
 
-  /** Follows a {@link #claim} that has found no row, before the transaction changes anything. */
+  /**
+   * Releases the locks taken while looking for a missing offset row. Called after {@link #claim},
+   * before the transaction changes anything.
+   */
   void unlockMissingRow(Connection connection) throws SQLException {}
 
   /**
-   * Whether REPEATABLE READ takes its snapshot at the first read without a lock. Code that locks a
-   * row and then reads others relies on that.
+   * Whether REPEATABLE READ takes its snapshot at the first non-locking read. Code that locks a row
+   * and then reads others relies on that.
    */
   boolean takesSnapshotAtFirstRead() {
     return false;
   }
 
   /**
-   * Prepares the session for statements of our own, until its settings are restored.
+   * Prepares the session for the sink's own statements after the writer has run, until the settings
+   * are restored.
    *
-   * @param catalog the catalog from before the writer, which may have chosen a tenant's
+   * @param catalog the catalog in use before the writer ran, because the writer may have switched
+   *     to a tenant's catalog
    */
   void resumeAfterWriter(Session session, String catalog) throws SQLException {}
 
-  /** Whether a deadlock rolls the transaction back, and later statements begin another. */
+  /**
+   * Whether a deadlock rolls the transaction back, and later statements silently begin a new one.
+   */
   boolean continuesAfterDeadlock() {
     return false;
   }
@@ -314,12 +348,12 @@ enum Dialect {
     return Optional.empty();
   }
 
-  /** Ends a query that must see what others have committed since this transaction's first read. */
+  /** The suffix for a query that must see rows committed since this transaction's first read. */
   String latestRows() {
     return "";
   }
 
-  /** Ends the definition of each of the sink's tables. */
+  /** The suffix for the CREATE TABLE statements of the sink's tables. */
   String tableOptions() {
     return "";
   }
@@ -328,7 +362,10 @@ enum Dialect {
   void checkTable(Connection connection, String table)
       throws SQLException, ProcessorUnavailableException {}
 
-  /** The server's own refusal would name only the number of a parameter. */
+  /**
+   * Whether the database can store this text. Checked in advance, because the server's error would
+   * give only the parameter's number.
+   */
   boolean canStore(String text) {
     return true;
   }
@@ -346,7 +383,10 @@ enum Dialect {
     }
   }
 
-  /** Workers of different releases must get the same key. */
+  /**
+   * Hashes a lock name. The algorithm must not change, because workers of different releases must
+   * get the same key.
+   */
   private static long lockKey(String partition) {
     try {
       var hash = MessageDigest.getInstance("SHA-256").digest(partition.getBytes(UTF_8));

@@ -5,9 +5,9 @@ import io.hamstring.stage.ProcessorUnavailableException;
 import java.util.List;
 
 /**
- * A statement of the writer has committed or rolled back the sink's transaction, so nobody knows
- * which of its records are applied. A rejection with {@link #REASON} stops the partition, also for
- * later owners, until a person deletes it.
+ * Signals that one of the writer's statements committed or rolled back the sink's transaction, so
+ * it is unknown which records were applied. A stored rejection with {@link #REASON} blocks the
+ * partition, including for later owners, until a user deletes it.
  */
 final class EndedTransactionException extends Exception {
 

@@ -10,17 +10,17 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * Records that were delivered, and that the database no longer has.
+ * A range of records that were delivered, but are no longer in the database.
  *
- * @param from the first offset that it lacks; empty if there is no row and no known start
- * @param to the offset after the last of them
+ * @param from the first missing offset; empty if there is no offset row and no known start
+ * @param to the offset after the last missing record
  */
 record Gap(Partition partition, OptionalLong from, long to) {
 
   private static final int MAX_LISTED = 5;
 
   /**
-   * Compares a row with what is known to be delivered.
+   * Compares a partition's offset row with the records known to be delivered.
    *
    * @param delivered the offset after the last delivered record that will not be read again
    */
@@ -30,18 +30,22 @@ record Gap(Partition partition, OptionalLong from, long to) {
       return Optional.of(new Gap(position.partition(), start, delivered))
           .filter(gap -> start.orElse(0) < delivered);
     }
-    // A backup from before a rewind has the results of its own row, not those of the rewind.
+    // A backup taken before a rewind contains results up to its own row's offset, not up to the
+    // rewind's.
     var from = OptionalLong.of(row.get().nextOffset());
     return Optional.of(new Gap(position.partition(), from, delivered))
         .filter(gap -> row.get().after(position.rewind()).nextOffset() < delivered);
   }
 
-  /** Compares a row with what Kafka has committed. */
+  /** Compares a partition's offset row with the offsets committed to Kafka. */
   static Optional<Gap> toKafka(Optional<StoredOffset> row, InputPosition position) {
     return between(row, position, Math.min(position.deliveredOffset(), position.committedOffset()));
   }
 
-  /** A rewind names the start only until the stage has delivered a record after it. */
+  /**
+   * The first offset to deliver if the partition has no offset row. A rewind determines it only
+   * until the stage has delivered a record after the rewind.
+   */
   static OptionalLong startWithoutRow(InputPosition position, long delivered) {
     if (position.rewind().number() > 0 && delivered <= position.rewind().offset()) {
       return OptionalLong.of(position.rewind().offset());

@@ -52,7 +52,9 @@ public final class JdbcSink implements OffsetStoringProcessor {
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
   static final String DEFAULT_TABLE_PREFIX = "hamstring_";
 
-  /** For the statements outside of batches. It is longer than {@link Dialect#LOCK_TIMEOUT}. */
+  /**
+   * The timeout for statements outside of batches. It is longer than {@link Dialect#LOCK_TIMEOUT}.
+   */
   static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
@@ -209,7 +211,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
     }
     if (options.isPerRecord() && context.observer() instanceof TransactionProvider.Tracing) {
       tracing = context.observer();
-      // Unlike NONE, this keeps a record writer's own writeBatch unused, as with any observer.
+      // Pass a no-op observer other than NONE, so that a record writer's own writeBatch is
+      // bypassed, as with any observer.
       RecordObserver traced = RecordObserver.NONE::observe;
       writer.init(
           new StageContext(context.stage(), List.of(), context.config(), traced), lookupTables);
@@ -397,7 +400,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
           });
     } catch (SQLException failure) {
       if (!passesGivenUp && SqlFailures.provesMissingTable(failure)) {
-        // The backup is older than the tables, so it has no row.
+        // The database was restored from a backup older than the tables, so treat every offset row
+        // as missing.
         return positions.stream()
             .flatMap(position -> Gap.toKafka(Optional.empty(), position).stream())
             .toList();

@@ -7,7 +7,7 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A transaction without a framework. The connection returns to its pool as it came. */
+/** A plain JDBC transaction. The connection is returned to its pool with its original settings. */
 final class JdbcTransaction implements OpenTransaction {
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcTransaction.class);
@@ -56,7 +56,10 @@ final class JdbcTransaction implements OpenTransaction {
     connection.commit();
   }
 
-  /** Switching auto-commit on would commit, so the rollback must succeed first. */
+  /**
+   * Rolls back and releases the connection. Auto-commit is restored only after a successful
+   * rollback, because enabling it would commit.
+   */
   @Override
   public void close() {
     try (connection) {

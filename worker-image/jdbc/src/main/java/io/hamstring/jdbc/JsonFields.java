@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Takes the fields that parameters name from a JSON document in one pass. It builds no tree, which
- * can need thirty times the memory of the text.
+ * Extracts the fields referenced by statement parameters from a JSON document in one pass. No tree
+ * is built, because a tree can require thirty times the memory of the text.
  */
 final class JsonFields {
 
@@ -26,7 +26,7 @@ final class JsonFields {
   private final Map<String, JsonFields> members = new HashMap<>();
   private final Map<Integer, JsonFields> items = new HashMap<>();
 
-  /** The paths that end here, and those that go on. */
+  /** The paths that end at this node, and the paths that continue below it. */
   private final List<List<String>> ending = new ArrayList<>();
 
   private final List<List<String>> passing = new ArrayList<>();
@@ -47,7 +47,7 @@ final class JsonFields {
   }
 
   /**
-   * The values for {@link Dialect#bind} by path; empty if the bytes are no JSON object or array.
+   * The values for {@link Dialect#bind} by path; empty if the bytes are not a JSON object or array.
    *
    * @throws StreamConstraintsException if the document exceeds a limit of the parser
    */
@@ -79,7 +79,7 @@ final class JsonFields {
   }
 
   private void readValue(JsonParser json, Map<List<String>, Object> values) throws IOException {
-    // Of members with the same name, the last one counts.
+    // If an object has duplicate member names, the last one wins.
     passing.forEach(values::remove);
     boolean hasParts = !passing.isEmpty() && json.currentToken().isStructStart();
     if (ending.isEmpty()) {

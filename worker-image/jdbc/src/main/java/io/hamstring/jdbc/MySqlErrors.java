@@ -5,14 +5,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** For {@link Dialect#MYSQL}: the error codes that say more than their SQL state. */
+/** Interprets the MySQL and MariaDB error codes that are more specific than their SQLSTATE. */
 final class MySqlErrors {
 
-  /** Other databases use the same numbers, so a code counts only with one of these states. */
+  /**
+   * The SQLSTATEs with which an error code is interpreted, because other databases use the same
+   * codes for other errors.
+   */
   private static final Set<String> VAGUE_STATES =
       Set.of("HY000", "01000", "08004", "21S01", "23000", "42000", "70100");
 
-  /** The collation of a column or an expression, as an error names it in each language. */
+  /**
+   * Matches the collation of a column or an expression in an error message, in any server language.
+   */
   private static final Pattern FIXED_COLLATION =
       Pattern.compile("\\((\\w+), ?(?:IMPLICIT|EXPLICIT)\\)");
 
@@ -24,7 +29,7 @@ final class MySqlErrors {
         : Optional.empty();
   }
 
-  /** The state that the standard or PostgreSQL has for the same error. */
+  /** The SQLSTATE that the SQL standard or PostgreSQL uses for the same error. */
   static Optional<String> stateOf(int code, String message) {
     return Optional.ofNullable(
         switch (code) {
@@ -50,11 +55,11 @@ final class MySqlErrors {
   }
 
   /**
-   * A parameter is COERCIBLE: it takes its column's collation, unless the column lacks one of its
-   * characters. Collations that conflict with each other, or have merged into NONE, fail every
-   * record.
+   * Classifies an "illegal mix of collations" error. A parameter is COERCIBLE: it takes its
+   * column's collation, unless the column cannot store one of its characters, which is the record's
+   * fault. Collations that conflict with each other, or have merged into NONE, fail every record.
    *
-   * @return null if the message shows neither
+   * @return null if the message shows neither case
    */
   private static String stateOfMixedCollations(String message) {
     long fixed =
@@ -79,7 +84,8 @@ final class MySqlErrors {
   }
 
   /**
-   * A warning, a missing row or a {@code SIGNAL}, which MariaDB's driver blames on the connection.
+   * Whether the error is a warning, a missing row or a {@code SIGNAL}, which MariaDB's driver
+   * reports as connection failures.
    */
   static boolean isAboutStatement(SQLException failure) {
     return String.valueOf(failure.getSQLState()).matches("0[12]...")

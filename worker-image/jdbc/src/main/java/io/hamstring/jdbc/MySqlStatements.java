@@ -40,10 +40,14 @@ final class MySqlStatements {
             .formatted(row, table, idle));
   }
 
-  /** Takes a named lock until the session is released, and ends a holder that keeps it too long. */
+  /**
+   * Holds a named lock until the session is released, terminating a previous holder that keeps it
+   * too long.
+   */
   static void lock(Session session, String name, String partition) throws SQLException {
     var connection = session.connection();
-    // Hibernate can be set to close the pool's handle at the commit.
+    // Keep the physical connection, because Hibernate can be configured to close the pool's handle
+    // at commit.
     var physical = connection.unwrap(Connection.class);
     session.onRelease(
         () ->
@@ -63,7 +67,10 @@ final class MySqlStatements {
     }
   }
 
-  /** It is one statement, because a holder that finishes meanwhile goes back to its pool. */
+  /**
+   * Looks up and kills the lock holder in one statement, because a holder that finishes in between
+   * would return its connection to the pool.
+   */
   private static void endHolder(Connection connection, String name) throws SQLException {
     try {
       statement("KILL COALESCE(IS_USED_LOCK(?), 0)", name).run(connection);
@@ -90,7 +97,10 @@ final class MySqlStatements {
     }
   }
 
-  /** Keys that ignore case are only a warning, because they serve most groups. */
+  /**
+   * Fails unless the table uses InnoDB. A case-insensitive collation only causes a warning, because
+   * it works for most group names.
+   */
   static void checkTable(Connection connection, String table)
       throws SQLException, ProcessorUnavailableException {
     int dot = table.indexOf('.');

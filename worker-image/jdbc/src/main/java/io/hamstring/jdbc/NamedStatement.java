@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A statement with named parameters. The parsers of Spring and Jdbi know neither quoted field names
- * nor PostgreSQL's dollar quotes.
+ * A statement with named parameters. It has its own parser, because those of Spring and Jdbi
+ * support neither quoted field names nor PostgreSQL's dollar quotes.
  *
  * @param sql the text for JDBC, with a question mark for each parameter
  */
@@ -44,12 +44,18 @@ record NamedStatement(String sql, List<Parameter> parameters) {
   private static final Pattern CLOSERS =
       Pattern.compile("(?=(\\*/|\\$\\w*+\\$))", Pattern.UNICODE_CHARACTER_CLASS);
 
-  /** A text that is nothing but a parameter was meant as one. */
+  /**
+   * Matches a quoted string that contains only a parameter, which the user almost certainly meant
+   * as a parameter.
+   */
   private static final Pattern QUOTED_PARAMETER =
       Pattern.compile(
           "['\"]:(?:(?:value|key|header)(?:\\.[\\w.-]++)?\\??|timestamp|topic|partition|offset|id)['\"]");
 
-  /** Those of JDBC, of PostgreSQL and of templates. */
+  /**
+   * Matches the placeholder syntaxes of JDBC, PostgreSQL and template engines, which are not
+   * supported.
+   */
   private static final Pattern OTHER_PLACEHOLDER =
       Pattern.compile("\\?|\\$\\d+|\\$\\{|'\\$\\{[\\w.]+}'");
 
@@ -93,14 +99,20 @@ record NamedStatement(String sql, List<Parameter> parameters) {
     return new NamedStatement(sql.toString().strip(), List.copyOf(parameters));
   }
 
-  /** The last position of each closer, so that no unclosed opener causes a scan of the rest. */
+  /**
+   * The last position of each closing delimiter, so that an unclosed comment or quote does not
+   * cause a scan of the remaining text.
+   */
   private static Map<String, Integer> lastClosers(String text) {
     var positions = new HashMap<String, Integer>();
     CLOSERS.matcher(text).results().forEach(found -> positions.put(found.group(1), found.start()));
     return positions;
   }
 
-  /** An opener without a closer is ordinary text, as in the MySQL identifier {@code $a$}. */
+  /**
+   * The end of the token. An opening delimiter that is never closed is ordinary text, as in the
+   * MySQL identifier {@code $a$}.
+   */
   private static int endOfToken(Matcher match, String text, Map<String, Integer> lastClosers) {
     var opener = match.group("opener");
     if (opener == null) {
@@ -129,7 +141,7 @@ record NamedStatement(String sql, List<Parameter> parameters) {
     }
   }
 
-  /** Refuses what looks like more of the parameter's name. */
+  /** Rejects text after a parameter that looks like a continuation of its name. */
   private static void requireEnded(String parameter, String rest) {
     if (rest.startsWith(".")) {
       throw new IllegalArgumentException(
@@ -163,7 +175,10 @@ record NamedStatement(String sql, List<Parameter> parameters) {
     return new Parameter(token.group(), source, path, token.group("optional") != null);
   }
 
-  /** A name that resembles no source is probably that of a field. */
+  /**
+   * Builds the error for an unknown parameter. A name that resembles no source is probably a field
+   * of the value.
+   */
   private static IllegalArgumentException unknown(String name, String path) {
     var meant =
         Stream.of(Source.values())

@@ -17,14 +17,14 @@ final class ObservedWriter implements JdbcRecordWriter {
     this.writer = writer;
   }
 
-  /** Whether a writer only loops over its records, so that a batch can end after any of them. */
+  /** Whether a writer merely loops over the records, so that a batch can end after any record. */
   static boolean takesSingleRecords(JdbcBatchWriter writer) {
     if (writer instanceof ObservedWriter observed) {
       return observed.observer != RecordObserver.NONE || takesSingleRecords(observed.writer);
     }
     Class<?> type = writer.getClass();
     if (type.getName().contains("$$SpringCGLIB$$")) {
-      // The proxy of a bean overrides all methods.
+      // Inspect the bean's own class, because its Spring proxy overrides all methods.
       type = type.getSuperclass();
     }
     try {

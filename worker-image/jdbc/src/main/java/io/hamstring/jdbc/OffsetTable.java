@@ -22,7 +22,7 @@ record OffsetTable(String name) {
             .formatted(name, PartitionKey.DEFINITIONS, PartitionKey.COLUMNS));
   }
 
-  /** Fails on a standby, whose rows may be outdated. It changes nothing. */
+  /** Fails on a read-only standby, whose rows may be outdated. Changes no data. */
   void requireWritable(Connection connection) throws SQLException {
     try (var statement = connection.createStatement()) {
       statement.executeUpdate("UPDATE " + name + " SET next_offset = next_offset WHERE 1 = 0");
@@ -49,7 +49,10 @@ record OffsetTable(String name) {
         .findFirst();
   }
 
-  /** Adds a row, which {@link #update} completes. It fails if another owner has added it. */
+  /**
+   * Inserts a row, which {@link #update} then completes. Fails if another owner has already
+   * inserted it.
+   */
   void insert(Connection connection, PartitionKey key, String topic, long nextOffset)
       throws SQLException {
     var sql = "INSERT INTO %s (topic, next_offset, %s) VALUES (?, ?, ?, ?, ?)";
@@ -70,14 +73,20 @@ record OffsetTable(String name) {
         .run(connection);
   }
 
-  /** Moves a row that this transaction has advanced back, so that it passes no later record. */
+  /**
+   * Moves a row that this transaction has advanced back to just after {@code last}, the last record
+   * written.
+   */
   void endAfter(Connection connection, PartitionKey key, InputRecord last) throws SQLException {
     var sql = "UPDATE %s SET next_offset = ?, leader_epoch = ? WHERE %s";
     key.in(sql.formatted(name, PartitionKey.MATCHES), last.offset() + 1, last.leaderEpoch())
         .run(connection);
   }
 
-  /** Changes the row only if it stands at {@code from}, awaits no reset, and has no rejections. */
+  /**
+   * A statement that advances the row only if it is at offset {@code from}, has no pending rewind,
+   * and has no rejections.
+   */
   BoundStatement advance(PartitionKey key, long from, StoredOffset to) {
     return key.in(
         "UPDATE "

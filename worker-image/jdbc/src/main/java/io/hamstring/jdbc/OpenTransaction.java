@@ -9,26 +9,32 @@ public interface OpenTransaction extends AutoCloseable {
 
   Connection connection();
 
-  /** Sets what runs after the commit or rollback, before the connection returns to its pool. */
+  /**
+   * Sets the action to run after the commit or rollback, before the connection returns to its pool.
+   */
   void beforeRelease(Runnable cleanup);
 
   /**
-   * Runs the user's code, and then sends all that the framework has held back.
+   * Runs the user's code, and then flushes any writes that the framework has buffered.
    *
    * @param guarded the connection that the framework gives to that code
    * @param writer returns the number of records that it has written
-   * @return what the writer has returned
+   * @return the writer's return value
    */
   default int call(Connection guarded, Callable<Integer> writer) throws Exception {
     return writer.call();
   }
 
   /**
-   * Runs within {@link #call}, so that a record does not see what the framework kept of the last.
+   * Called between records within {@link #call}, so that a record does not see what the framework
+   * cached for the previous one.
    */
   default void betweenRecords() {}
 
-  /** Says that the user's code may have committed, so that the rollback proves nothing. */
+  /**
+   * Signals that the user's code may have committed, so a later rollback does not prove that the
+   * changes were undone.
+   */
   default void markOutcomeUnknown() {}
 
   /** Whether the user's code has marked the transaction for a rollback. */
@@ -36,10 +42,10 @@ public interface OpenTransaction extends AutoCloseable {
     return false;
   }
 
-  /** It does not throw for a failure that follows the commit. */
+  /** Commits the transaction. Failures after a successful commit are not thrown. */
   void commit() throws SQLException;
 
-  /** Rolls back what is not committed, and releases the connection. It does not throw. */
+  /** Rolls back any uncommitted changes, and releases the connection. Never throws. */
   @Override
   void close();
 }

@@ -6,9 +6,9 @@ import java.util.Locale;
 /**
  * A named parameter of a statement, such as {@code :value.customer.id}.
  *
- * @param text as it is written
+ * @param text the parameter as written in the statement
  * @param path the JSON fields, or the name of the header
- * @param isOptional whether it is NULL if the record lacks it
+ * @param isOptional whether a missing value is bound as NULL
  */
 record Parameter(String text, Source source, List<String> path, boolean isOptional) {
 
@@ -28,7 +28,10 @@ record Parameter(String text, Source source, List<String> path, boolean isOption
       return this == TYPE_NAME ? "typeName" : name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether a name has the keyword's letters in any order, with at most one more or less. */
+    /**
+     * Whether a name looks like a typo of the keyword: the same letters in any order, with at most
+     * one added or missing.
+     */
     boolean resembles(String name) {
       var extra = new StringBuilder(name.toLowerCase(Locale.ROOT));
       int missing = 0;

@@ -5,7 +5,7 @@ import io.hamstring.stage.OriginalRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names the rows of a partition in the sink's tables. */
+/** Identifies a partition's rows in the sink's tables. */
 record PartitionKey(String group, String topicId, int number) {
 
   static final String COLUMNS = "group_id, topic_id, partition_number";
@@ -23,24 +23,27 @@ record PartitionKey(String group, String topicId, int number) {
   }
 
   /**
-   * The key of the rejections whose dead letters Kafka has. Workers of earlier releases would
-   * delete them under the partition's own key.
+   * The key for rejections whose dead letters are committed to Kafka. They require a separate key,
+   * because workers of earlier releases would delete them under the partition's own key.
    */
   PartitionKey committed() {
     return new PartitionKey(group, topicId + ":dead", number);
   }
 
-  /** The key of the offsets that Kafka no longer had. */
+  /** The key for the offset range that Kafka lost in a log truncation. */
   PartitionKey gone() {
     return new PartitionKey(group, topicId + ":gone", number);
   }
 
-  /** Workers of different releases must get the same name. */
+  /**
+   * The name of the partition's lock. It must not change, because workers of different releases
+   * must use the same name.
+   */
   String lockName() {
     return topicId + "-" + number + " in " + group;
   }
 
-  /** A statement whose last parameters are this key. */
+  /** Binds a statement whose parameters are {@code values}, followed by this key's columns. */
   BoundStatement in(String sql, Object... values) {
     var all = new ArrayList<>(List.of(values));
     all.addAll(List.of(group, topicId, number));

@@ -19,16 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the records of one partition, in transactions that include the partition's row. That row
- * decides under its lock which records are new, so it does not matter how many owners try.
+ * Writes the records of one partition, in transactions that also update the partition's offset row.
+ * That row is locked and determines which records are new, so concurrent owners cannot write a
+ * record twice.
  *
- * <p>Each transaction begins with an update that succeeds only if the row stands at the batch,
- * because each further round trip costs about a tenth of the speed. Offsets between the row and the
- * batch are stored as rejected: the worker may have given a record up there, and may die before
- * Kafka has its dead letter.
+ * <p>Each transaction begins with a single update that succeeds only if the row is at the batch's
+ * first offset, because each extra round trip costs about a tenth of the throughput. Offsets
+ * between the row and the batch are stored as rejected, because the worker may have given up a
+ * record there, and may die before its dead letter is committed to Kafka.
  *
- * <p>Where {@link Dialect#takesSnapshotAtFirstRead}, none of our reads without a lock may precede
- * the writer in its transaction.
+ * <p>If {@link Dialect#takesSnapshotAtFirstRead}, the sink must not perform a non-locking read
+ * before the writer runs in the same transaction.
  */
 final class PartitionWriter {
 
@@ -42,7 +43,10 @@ final class PartitionWriter {
   private final UnappliedOffsets unapplied;
   private final SharedSnapshotWarning snapshotWarning;
 
-  /** What this process has seen committed. Kafka learns of it only with its next transaction. */
+  /**
+   * The progress that this process has committed to the database. Kafka's offset catches up only
+   * with the next Kafka transaction.
+   */
   private volatile Written written = new Written(0, 0);
 
   /** The lowest offset that this process has passed to the writer. */
@@ -52,7 +56,10 @@ final class PartitionWriter {
 
   private record Written(long rewindNumber, long nextOffset) {}
 
-  /** The arguments of an {@link UnappliedOffsets#passOver} that follows the writer. */
+  /**
+   * The arguments of an {@link UnappliedOffsets#passOver} call that is deferred until after the
+   * writer.
+   */
   private record Postponed(StoredOffset row, long offset) {}
 
   /** Which records share a transaction. */
@@ -77,14 +84,16 @@ final class PartitionWriter {
     this.snapshotWarning = snapshotWarning;
   }
 
-  /** Applies those of the records that are new, until a transaction fails or it should stop. */
+  /**
+   * Applies the records that are new, until a transaction fails or {@code shouldStop} returns true.
+   */
   PartialResult<Void> write(Batch batch, Grouping grouping, BooleanSupplier shouldStop)
       throws InterruptedException {
     var records = batch.records();
     var result = new Result.Builder();
     int done = 0;
     do {
-      // Within a batch, only markers lie between two records.
+      // Within a batch, any gap between two records contains only transaction markers.
       long first = done == 0 ? records.get(0).offset() : records.get(done - 1).offset() + 1;
       var attempt =
           new Attempt(batch.position(), first, records.subList(done, records.size()), grouping);
@@ -112,7 +121,7 @@ final class PartitionWriter {
     return delivery;
   }
 
-  /** How an attempt has ended, in the terms of the stage API. */
+  /** Translates the failure of an attempt to an exception of the stage API. */
   private Exception outcomeOf(Attempt attempt, Exception failure) {
     if (failure instanceof EndedTransactionException) {
       return stop(attempt);
@@ -128,8 +137,9 @@ final class PartitionWriter {
   }
 
   /**
-   * Lets the row pass records that were given up and that no batch has followed, because their dead
-   * letters wait for that. It does nothing while there is a gap.
+   * Advances the offset row past records that were given up with no batch after them, because their
+   * dead letters cannot be replayed until then. Does nothing while the database is missing
+   * delivered records.
    */
   void passGivenUp(Connection connection, InputPosition position)
       throws SQLException, ProcessorUnavailableException {
@@ -152,9 +162,10 @@ final class PartitionWriter {
   }
 
   /**
-   * The row passes the records, because a second attempt could apply some of them twice. Its lock
-   * was free meanwhile, so another owner may be further. The row then stays there, and the stop
-   * includes those records, which its remedy repeats too.
+   * Blocks the partition after a statement ended the transaction. The offset row is advanced past
+   * the records, because a retry could apply some of them twice. The row was unlocked in the
+   * meantime, so another owner may have advanced it further. In that case the row stays there, and
+   * the stored rejection also covers those records, which the remedy reprocesses too.
    */
   private ProcessorUnavailableException stop(Attempt attempt) {
     var position = attempt.position;
@@ -187,13 +198,18 @@ final class PartitionWriter {
     return EndedTransactionException.stopAt(stop, position.partition().toString(), tables);
   }
 
-  /** Fails if the row lacks records before {@code offset}. */
+  /**
+   * Locks the offset row. Fails if the database is missing delivered records before {@code offset}.
+   */
   private StoredOffset lockRow(Connection connection, InputPosition position, long offset)
       throws ProcessorUnavailableException, SQLException {
     return requireRow(connection, tables.offsets().lock(connection, key), position, offset);
   }
 
-  /** Like {@link #lockRow}, after the attempt to lock it. It adds a missing row. */
+  /**
+   * Like {@link #lockRow}, for a row that was already locked or found missing. Inserts a missing
+   * row.
+   */
   private StoredOffset requireRow(
       Connection connection, Optional<StoredOffset> row, InputPosition position, long offset)
       throws ProcessorUnavailableException, SQLException {
@@ -210,7 +226,10 @@ final class PartitionWriter {
     return StoredOffset.resetTo(start, position.rewind());
   }
 
-  /** What this process has written before a rewind or a truncation no longer counts. */
+  /**
+   * The offset after the last delivered record, including this process's own writes unless a rewind
+   * or a truncation has happened since.
+   */
   private long deliveredOffset(InputPosition position, Optional<StoredOffset> row) {
     var own = written;
     boolean isCurrent =
@@ -223,7 +242,10 @@ final class PartitionWriter {
     return records.get(records.size() - 1);
   }
 
-  /** One transaction for the first of some records. These are either all new, or all passed. */
+  /**
+   * One transaction for the leading records of a list. Those records are either all new, or all
+   * already processed.
+   */
   private final class Attempt {
 
     private final InputPosition position;
@@ -231,10 +253,10 @@ final class PartitionWriter {
     private final Grouping grouping;
     private final Set<Long> leftOut = new HashSet<>();
 
-    /** Where the row should stand. */
+    /** The offset at which the partition's row is expected to be. */
     private final long first;
 
-    /** How many of the records the row has passed after this transaction; 0 if it moves back. */
+    /** The number of records that this transaction covers; 0 if it only moves the row back. */
     private int end;
 
     private int applied;
@@ -267,7 +289,8 @@ final class PartitionWriter {
     Delivery run(Transaction transaction, JdbcBatchWriter target) throws Exception {
       var next =
           new StoredOffset(first, -1, position.rewind().number(), -1).passing(last(taken()), -1);
-      // Usually the row stands at the batch, and one statement checks, locks and advances it.
+      // Usually the row is at the batch's first offset, and one statement checks, locks and
+      // advances it.
       var advance = tables.offsets().advance(key, first, next);
       try {
         if (transaction.dialect().claim(transaction.session(), key.lockName(), advance) != 1) {
@@ -301,7 +324,9 @@ final class PartitionWriter {
       return requireRow(connection, stored, position, first);
     }
 
-    /** Takes the records that the row has passed, and says what has become of them. */
+    /**
+     * Skips the records that the offset row has already passed, and reports their stored outcomes.
+     */
     private Delivery repeatOutcomes(Connection connection, StoredOffset row)
         throws SQLException, ProcessorUnavailableException {
       long logEnd = requireOldRecord(connection, row);
@@ -316,7 +341,8 @@ final class PartitionWriter {
         EndedTransactionException.requireNoneIn(
             rejections, position.partition().toString(), tables);
       }
-      // If a worker's own offset has gone back, Kafka has lost the later dead letters too.
+      // If an offset committed by a worker has moved back, Kafka has lost the later dead letters
+      // too.
       if (position.deliveredOffset() > 0 && records.get(0).original().isEmpty()) {
         rejections.addAll(unapplied.committed(connection, first, last(taken()).offset()));
       }
@@ -324,7 +350,10 @@ final class PartitionWriter {
       return new Delivery(rejections, leftOut);
     }
 
-    /** Returns the offset from which records are new although the row has passed them. */
+    /**
+     * Returns the end of a truncated log, from which records are new although the row has passed
+     * their offsets. Fails if the first record is one of those.
+     */
     private long requireOldRecord(Connection connection, StoredOffset row)
         throws SQLException, ProcessorUnavailableException {
       var truncation = new TruncationMarks(tables, key).find(connection, position, row);
@@ -337,8 +366,9 @@ final class PartitionWriter {
     }
 
     /**
-     * Moves the row of a truncated log behind the last delivered record, and takes no record. A
-     * rejection would roll that back, and the row could then not store it.
+     * After a log truncation, moves the row back to just after the last delivered record. Writes no
+     * record, because a rejected record would roll back the move, and the rejection could then not
+     * be stored.
      */
     private Delivery moveBack(Connection connection, StoredOffset row) throws SQLException {
       long delivered =
@@ -357,7 +387,8 @@ final class PartitionWriter {
       if (!transaction.dialect().takesSnapshotAtFirstRead()) {
         unapplied.passOver(connection, position, row, offset);
       } else if (!row.at(offset, lastRejection).equals(row)) {
-        // Otherwise there is nothing to record, and a later transaction drops the old rejections.
+        // Defer recording the skipped offsets until after the writer. If there are none, a later
+        // transaction drops the old rejections.
         postponed = new Postponed(row, offset);
       }
       tables.offsets().update(connection, key, row.passing(last(taken()), lastRejection));
@@ -379,8 +410,9 @@ final class PartitionWriter {
     }
 
     /**
-     * After a crash, passed records count as delivered, because Kafka has not counted them. An
-     * offset that says nothing of deliveries was set by a tool, perhaps before the stage's start.
+     * Marks already processed records as not delivered if the offset has no delivery metadata,
+     * because a tool set that offset, possibly to before the stage's start. After a crash they do
+     * count as delivered, because Kafka has not counted them yet.
      */
     private void leaveOut(List<? extends InputRecord> earlier) {
       if (position.deliveredOffset() == 0 && position.rewind().number() == 0) {
@@ -420,7 +452,10 @@ final class PartitionWriter {
       return row.isEmpty() || !row.get().after(position.rewind()).hasPassed(records.get(0));
     }
 
-    /** Ends early if the records have become slow. Dead letters cannot, because all are claimed. */
+    /**
+     * Calls the writer, and returns the number of records written. Ends early if the records are
+     * slow, except for replayed dead letters, which have all been claimed already.
+     */
     private int write(
         List<InputRecord> due, Transaction transaction, JdbcBatchWriter target, Connection guarded)
         throws Exception {

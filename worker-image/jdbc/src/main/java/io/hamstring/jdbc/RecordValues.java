@@ -12,7 +12,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 
-/** Takes the values of parameters from one record. It parses the key and the value at most once. */
+/**
+ * Extracts parameter values from one record. The key and the value are each parsed at most once.
+ */
 final class RecordValues {
 
   private final InputRecord record;
@@ -66,7 +68,8 @@ final class RecordValues {
   }
 
   /**
-   * The failure of a parameter, with a remedy if its part of the record may be Avro or the like.
+   * Builds the error for a parameter, with a hint if the key or value may be in a schema registry
+   * format.
    */
   InvalidRecordException invalid(Parameter parameter, String reason) {
     var hint =
@@ -84,7 +87,7 @@ final class RecordValues {
         : "";
   }
 
-  /** A statement can have it several times. */
+  /** The whole value as text, cached because a statement can reference it several times. */
   private String wholeValue(Parameter parameter) {
     wholeValue = wholeValue == null ? text(record.value(), parameter) : wholeValue;
     return wholeValue;
@@ -149,7 +152,7 @@ final class RecordValues {
     }
   }
 
-  /** A driver would store a question mark for half of a surrogate pair. */
+  /** Rejects unpaired surrogates, which a driver would store as question marks. */
   private static String wellFormed(String text, Parameter parameter) {
     if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
       throw new InvalidRecordException(parameter.text() + " is not valid Unicode");

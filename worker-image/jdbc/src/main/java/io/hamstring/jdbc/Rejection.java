@@ -1,13 +1,13 @@
 package io.hamstring.jdbc;
 
-/** Offsets that the row of their partition has passed without applying a record. */
+/** A range of offsets that the partition's offset row has passed without a record being applied. */
 record Rejection(long firstOffset, long lastOffset, String reason) {
 
   boolean contains(long offset) {
     return firstOffset <= offset && offset <= lastOffset;
   }
 
-  /** Its part from {@code first} to {@code last}. */
+  /** The part of this range from {@code first} to {@code last}. */
   Rejection within(long first, long last) {
     return new Rejection(Math.max(first, firstOffset), Math.min(last, lastOffset), reason);
   }

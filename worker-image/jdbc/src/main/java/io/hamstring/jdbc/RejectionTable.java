@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The statements for the table of {@link Rejection}s. Those of one key never overlap. Callers must
- * hold the lock of the partition's row in the table of offsets.
+ * The statements for the table of {@link Rejection}s. The ranges of one key never overlap. Callers
+ * must hold the lock on the partition's row in the offset table.
  */
 record RejectionTable(String name) {
 
@@ -34,7 +34,8 @@ record RejectionTable(String name) {
   private List<Rejection> find(
       Connection connection, PartitionKey key, long first, long last, String mode)
       throws SQLException {
-    // Only the last one that begins before can reach into the range, so no other is read.
+    // Of the ranges that begin before the first offset, only the last can overlap, so no earlier
+    // one is read.
     var sql =
         ("SELECT %s FROM %s WHERE first_offset >= (SELECT COALESCE(MAX(first_offset), 0) FROM %2$s"
                 + " WHERE first_offset <= ? AND %s%s) AND last_offset >= ? AND first_offset <= ? AND %3$s%4$s")
@@ -43,13 +44,19 @@ record RejectionTable(String name) {
         .query(connection, row -> new Rejection(row.getLong(1), row.getLong(2), row.getString(3)));
   }
 
-  /** Removes these offsets, and keeps the others of their rejections. Returns what it removed. */
+  /**
+   * Removes these offsets, keeping the rest of any range that overlaps them. Returns the removed
+   * ranges.
+   */
   List<Rejection> remove(Connection connection, PartitionKey key, long first, long last)
       throws SQLException {
     return remove(connection, key, first, last, "");
   }
 
-  /** Removes an offset of a partition that this transaction has locked after its first read. */
+  /**
+   * Removes one offset using the latest committed rows, for a partition that this transaction
+   * locked after its first read.
+   */
   boolean removeLatest(Connection connection, PartitionKey key, long offset) throws SQLException {
     return !remove(connection, key, offset, offset, Dialect.of(connection).latestRows()).isEmpty();
   }
@@ -61,7 +68,7 @@ record RejectionTable(String name) {
     if (found.isEmpty()) {
       return found;
     }
-    // A range could also lock the rows of the next partition.
+    // Delete by primary key, because a range delete could also lock the next partition's rows.
     var sql = "DELETE FROM %s WHERE first_offset = ? AND %s".formatted(name, PartitionKey.MATCHES);
     try (var delete = connection.prepareStatement(sql)) {
       for (var rejection : found) {
@@ -91,7 +98,10 @@ record RejectionTable(String name) {
         .run(connection);
   }
 
-  /** A reason can quote a record, and the database's encoding may lack its characters. */
+  /**
+   * Escapes a reason to ASCII and truncates it, because it can quote characters that the database's
+   * encoding lacks.
+   */
   private static String storable(String reason) {
     var ascii =
         reason

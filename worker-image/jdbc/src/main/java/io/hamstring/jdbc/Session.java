@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A borrowed connection, and those of our changes to it that outlast a transaction. The pool may
- * belong to the user's program, so a connection that cannot undo them is ended.
+ * A borrowed connection, and the sink's changes to it that outlive a transaction. The pool may
+ * belong to the user's application, so the connection is aborted if the changes cannot be undone.
  */
 final class Session {
 
@@ -44,7 +44,7 @@ final class Session {
     undo(settings);
   }
 
-  /** Call it after the commit or rollback. */
+  /** Releases the locks and restores the settings. Must be called after the commit or rollback. */
   void release() {
     undo(locks);
     undo(settings);

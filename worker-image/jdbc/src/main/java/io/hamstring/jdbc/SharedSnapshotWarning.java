@@ -6,7 +6,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once for each sink if a record can read from the snapshot of an earlier one. */
+/**
+ * Warns once per sink if a record can read from the snapshot taken for an earlier record in the
+ * same transaction.
+ */
 final class SharedSnapshotWarning {
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);

@@ -18,28 +18,35 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says what an exception of a database means for a SQL stage. */
+/** Classifies database exceptions for a SQL stage. */
 final class SqlFailures {
 
   private static final int MAX_CAUSES = 20;
   private static final int MAX_MESSAGE_LENGTH = 500;
 
   /**
-   * Cardinality, invalid values, constraints, check options, values that are too large, and errors
-   * that a trigger raises without a code of its own.
+   * The SQLSTATEs that reject a record: cardinality violations, invalid values, constraint and
+   * check option violations, oversized values, and errors that a trigger raises without a specific
+   * code.
    */
   private static final String REJECTIONS = "(21|22|23|44|45)...|54000|P0001";
 
-  /** Constraints that depend on other rows. H2 has 23506, and others have only 23000. */
+  /**
+   * The SQLSTATEs of constraints that depend on other rows. H2 uses 23506, and some databases
+   * report only 23000.
+   */
   private static final String CONFLICTS = "2350[356]|23P01|23000";
 
-  /** A prepared statement exists twice or is missing, as behind a pooler. */
+  /**
+   * The SQLSTATEs for a duplicate or missing prepared statement, as happens behind a connection
+   * pooler.
+   */
   private static final String PREPARED_STATEMENTS = "42P05|26000";
 
   /**
-   * These fail each record: a missing table, column, function, type, key or database, types that do
-   * not fit, an exhausted sequence, a commit in a procedure, and errors of the server's system. A
-   * syntax error is not among them, because some types report an invalid value as one.
+   * The SQLSTATEs that fail every record: a missing table, column, function, type, key or database,
+   * types that do not fit, an exhausted sequence, a commit in a procedure, and server system
+   * errors. A syntax error is not among them, because some types report an invalid value as one.
    */
   private static final String MISCONFIGURATIONS =
       "42P01|42S0[24]|3F000|42S22|4270[234]|42725|42883|42804|42P1[08]|3D000|2200H|2D000|58...|"
@@ -63,7 +70,7 @@ final class SqlFailures {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 
-  /** Says in the terms of the stage API how a call of the writer, or its commit, has ended. */
+  /** Translates an exception from the writer or its commit to an exception of the stage API. */
   static Exception outcomeOf(Exception thrown) {
     var outcome = causesOf(thrown).filter(SqlFailures::isOutcome).findFirst();
     if (outcome.isPresent()) {
@@ -73,8 +80,8 @@ final class SqlFailures {
   }
 
   /**
-   * The outcome of a writer that has returned although its transaction must roll back. The record
-   * is not blamed if the database shows that the swallowed error had another cause.
+   * The failure to report if the writer returned normally although its transaction must roll back.
+   * The record is not blamed if the database shows that the swallowed error had another cause.
    */
   static Exception swallowedRollback(Optional<SQLException> error) {
     var outcome = error.map(SqlFailures::outcomeOf).orElse(null);
@@ -95,7 +102,7 @@ final class SqlFailures {
         || thrown instanceof UndecidedFailureException;
   }
 
-  /** The reason that the dead letter of an {@link #outcomeOf} has. */
+  /** The dead-letter reason for a result of {@link #outcomeOf}. */
   static String reasonOf(Exception outcome) {
     return isOutcome(outcome) ? String.valueOf(outcome.getMessage()) : outcome.toString();
   }
@@ -103,7 +110,8 @@ final class SqlFailures {
   private static Exception classified(SQLException failure) {
     var state = stateOf(failure);
     if (Dialect.isLostOptimisticLock(failure)) {
-      // The worker treats it like that of a framework.
+      // Return it unchanged, so that the worker handles it like a framework's optimistic lock
+      // exception.
       return failure;
     }
     if (isTooSlow(failure)) {
@@ -123,8 +131,9 @@ final class SqlFailures {
   }
 
   /**
-   * PostgreSQL reports a missing partition of a table as a violated check, like a bad record. Its
-   * driver need not be on the class path, and its messages depend on the server's language.
+   * Detects a missing table partition, which PostgreSQL reports as a check violation, like a bad
+   * record. The server routine is read by reflection, because the driver may not be on the class
+   * path and the message depends on the server's language.
    */
   private static boolean isMissingPartition(SQLException failure) {
     if (!stateOf(failure).equals(CHECK_VIOLATION)) {
@@ -146,8 +155,8 @@ final class SqlFailures {
   }
 
   /**
-   * The failure of a writer whose transaction the database has rolled back. If it has caught the
-   * cause, its later exception may only be a consequence, so that blames no record.
+   * The failure to report if the database rolled back the writer's transaction. If the writer
+   * caught the cause, its later exception may be only a consequence, so no record is blamed.
    *
    * @param thrown null if the writer has returned
    */
@@ -165,19 +174,24 @@ final class SqlFailures {
     return stateOf(failure).equals(LOCK_NOT_AVAILABLE);
   }
 
-  /** Databases agree only on the class of this state, which also has missing permissions. */
+  /**
+   * Whether a table may be missing. Databases agree only on SQLSTATE class 42, which also includes
+   * missing permissions.
+   */
   static boolean isMissingTable(SQLException failure) {
     return stateOf(failure).startsWith("42")
         && !stateOf(failure).matches(PREPARED_STATEMENTS)
         && kindOf(failure) == DatabaseFailure.MISCONFIGURED;
   }
 
-  /** Unlike {@link #isMissingTable}, it is true only for states that mean nothing else. */
+  /**
+   * Unlike {@link #isMissingTable}, matches only the SQLSTATEs that always mean a missing table.
+   */
   static boolean provesMissingTable(SQLException failure) {
     return stateOf(failure).matches("42P01|42S0[24]");
   }
 
-  /** The exception that lets a partition wait, and names the cause. */
+  /** Wraps a failure in the exception that blocks the partition and reports the cause. */
   static ProcessorUnavailableException unavailable(Exception thrown) {
     if (thrown instanceof ProcessorUnavailableException unavailable) {
       return unavailable;

@@ -45,7 +45,7 @@ final class SqlStage implements OffsetStoringProcessor {
     sink.init(context, tables);
   }
 
-  /** A wrong statement is reported before the first record arrives. */
+  /** Also validates the statement, so that an error is reported before the first record arrives. */
   @Override
   public void prepare() throws ProcessorUnavailableException {
     sink.prepare();

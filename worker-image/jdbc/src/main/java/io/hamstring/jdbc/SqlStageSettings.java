@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The {@code config} of a stage of type {@code sql}. Files are in the folder of the pod's Secrets.
+ * The {@code config} of a stage of type {@code sql}. File names are relative to the pod's Secrets
+ * directory.
  *
- * @param username null if a file has it, or if the URL has it
+ * @param username null if the user name is in a file or in the URL
  * @param usernameFile may be null
  * @param passwordFile may be null
- * @param certificateFile the authorities to trust, or null
- * @param statement null if the stage has a class
+ * @param certificateFile the CA certificates to trust, or null
+ * @param statement null if the stage has a {@code className}
  */
 record SqlStageSettings(
     String url,
@@ -42,7 +43,7 @@ record SqlStageSettings(
           "timeout",
           "tablePrefix");
 
-  /** The operator writes these, so no message offers them. */
+  /** The keys that only the operator writes. Error messages do not suggest them. */
   private static final List<String> FILE_KEYS =
       List.of("usernameFile", "passwordFile", "certificateFiles");
 
@@ -57,7 +58,8 @@ record SqlStageSettings(
           "[?&](prepareThreshold=(?!0)|preparedStatementCacheQueries=|reWriteBatchedInserts=(?i:true))");
 
   /**
-   * Reads the settings. A stage with a class may have more, which belong to that class.
+   * Reads the settings. A stage with a {@code className} can have additional keys, which belong to
+   * that class.
    *
    * @throws InvalidSettingsException with every problem
    */
@@ -83,7 +85,8 @@ record SqlStageSettings(
                 "timeout", JdbcSink.DEFAULT_TIMEOUT, JdbcSink.CHECK_TIMEOUT, Duration.ofHours(1)),
             config.converted(
                 "tablePrefix", SinkTables::checkedPrefix, JdbcSink.DEFAULT_TABLE_PREFIX));
-    // The operator has replaced these by files.
+    // The operator replaces valid Secret references with file names, so any that remain are
+    // invalid.
     for (var reference : List.of("password", "trustedCertificates")) {
       if (config.has(reference)) {
         config.problem(reference, "must refer to a Secret, as in {name: <Secret>, key: <its key>}");
@@ -102,8 +105,8 @@ record SqlStageSettings(
   }
 
   /**
-   * Whether the server keeps the statement prepared while a batch runs, and no longer. With one of
-   * these options, the driver would keep it after the transaction.
+   * Whether to prepare the statement on the server for the duration of each batch. False if the URL
+   * has an option with which the driver would keep the statement after the transaction.
    */
   boolean preparesForEachBatch() {
     return statement != null
@@ -111,7 +114,7 @@ record SqlStageSettings(
         && !OWN_PREPARATION.matcher(url).find();
   }
 
-  /** No message quotes it, because it may contain a password. */
+  /** Validates the URL. Error messages never quote it, because it may contain a password. */
   private static String url(ConfigSection config) {
     var url = config.text("url", "");
     if (!url.matches("jdbc:\\w+:\\S+") || url.matches(POSTGRESQL_URL + "/[^/?].*")) {

@@ -12,8 +12,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one statement for each record, in a JDBC batch. Values are always bound.
  *
- * <p>The statement is prepared for one batch. A longer life keeps a column's former type, and fails
- * behind a pooler. Without preparing, the server parses it for each record.
+ * <p>The statement is prepared for one batch at a time. If it stayed prepared for longer, it would
+ * keep a column's old type after a schema change, and would fail behind a connection pooler. If it
+ * were not prepared, the server would parse it for each record.
  *
  * @param preparesForEachBatch whether PostgreSQL parses it once for a batch, not for each record
  */
@@ -22,7 +23,7 @@ record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)
 
   private static final Logger LOG = LoggerFactory.getLogger(StatementWriter.class);
 
-  /** These run to their end even if they return rows. */
+  /** Matches the statements that run to completion in a JDBC batch even if they return rows. */
   private static final Pattern CHANGE = Pattern.compile("(?i)(INSERT|UPDATE|DELETE|MERGE|CALL)\\b");
 
   @Override
@@ -55,7 +56,10 @@ record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)
     }
   }
 
-  /** The driver is not on the class path of this module. */
+  /**
+   * Enables server-side preparation by reflection, because the PostgreSQL driver is not a
+   * dependency of this module.
+   */
   private static void prepareOnServer(PreparedStatement prepared) throws SQLException {
     try {
       var type = Class.forName("org.postgresql.PGStatement");
@@ -70,7 +74,9 @@ record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)
     return columns != null && columns.getColumnCount() > 0;
   }
 
-  /** In a JDBC batch, a query would end after its first row. */
+  /**
+   * Runs a query and reads all its rows. In a JDBC batch, the query would stop after its first row.
+   */
   private static void readAllRows(PreparedStatement prepared) throws SQLException {
     if (prepared.execute()) {
       try (var rows = prepared.getResultSet()) {

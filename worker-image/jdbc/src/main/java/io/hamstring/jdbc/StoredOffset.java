@@ -4,25 +4,26 @@ import io.hamstring.stage.InputPosition.Rewind;
 import io.hamstring.stage.InputRecord;
 
 /**
- * The row of a partition in the table of offsets.
+ * A partition's row in the offset table.
  *
- * <p>A rewind has a rising number, and only a higher one resets the row, so a frozen owner from
- * before the rewind cannot reset it again. The row has the leader epoch of its last record, because
- * new records reuse offsets after an unclean leader election.
+ * <p>Rewind numbers increase, and only a higher number resets the row, so a frozen owner from
+ * before a rewind cannot reset it again. The row stores the leader epoch of its last record,
+ * because new records reuse offsets after an unclean leader election.
  *
- * @param nextOffset each record before it was applied or given up
- * @param leaderEpoch that of the last such record, or -1
+ * @param nextOffset every record before this offset was applied or given up
+ * @param leaderEpoch the leader epoch of the last such record, or -1
  * @param rewindNumber the latest rewind that has reset the row
- * @param lastRejection no rejection that Kafka may lack has a higher offset; -1 if there is none
+ * @param lastRejection an upper bound on the rejected offsets whose dead letters may not be
+ *     committed to Kafka yet; -1 if there are none
  */
 record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long lastRejection) {
 
-  /** A row that is new or moved back. Rejections may be left of the offsets after it. */
+  /** A row that is new or was moved back. Stale rejections may remain for later offsets. */
   static StoredOffset resetTo(long offset, Rewind rewind) {
     return new StoredOffset(offset, -1, rewind.number(), Long.MAX_VALUE);
   }
 
-  /** This row, prepared for a user who moves it back. */
+  /** This row marked as reset, so that stale rejections are cleared after it is moved back. */
   StoredOffset reset() {
     return at(nextOffset, Long.MAX_VALUE);
   }
@@ -31,7 +32,10 @@ record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long la
     return lastRejection == Long.MAX_VALUE;
   }
 
-  /** Each rewind resets the row once. It never moves it forward, which would hide a gap. */
+  /**
+   * Applies a rewind, once per rewind number. The row never moves forward, because that would hide
+   * missing records.
+   */
   StoredOffset after(Rewind rewind) {
     return rewind.number() > rewindNumber
         ? resetTo(Math.min(nextOffset, rewind.offset()), rewind)

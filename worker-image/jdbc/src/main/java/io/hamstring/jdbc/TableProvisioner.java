@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 /**
- * Creates the sink's tables if they are missing. It looks first, so a user who may not create
- * tables can use existing ones. Several workers can do this at the same time.
+ * Creates the sink's tables if they are missing. It checks first, so that a database user without
+ * the CREATE privilege can use existing tables. Several workers can do this at the same time.
  */
 record TableProvisioner(DataSource dataSource, SinkTables tables, Duration timeout) {
 

@@ -49,7 +49,7 @@ final class Transaction {
     open.beforeRelease(session::release);
   }
 
-  /** Runs statements of our own, which need no framework. */
+  /** Runs the sink's own statements in a plain JDBC transaction. */
   static <T, E extends Exception> T run(DataSource dataSource, Duration timeout, Work<T, E> work)
       throws SQLException, E {
     return run(() -> JdbcTransaction.begin(dataSource, OptionalInt.empty()), timeout, work);
@@ -83,7 +83,10 @@ final class Transaction {
     }
   }
 
-  /** The pool may belong to a program that uses its connections with another timeout. */
+  /**
+   * Sets the network timeout, and restores it on release because the pool may be shared with the
+   * application.
+   */
   private void limitWaits(Duration timeout) throws SQLException {
     try {
       int former = connection.getNetworkTimeout();
@@ -128,11 +131,11 @@ final class Transaction {
   }
 
   /**
-   * Lets the writer work, and checks that the transaction can still commit. Call it at most once,
-   * after {@link Dialect#claim} has set the savepoint.
+   * Runs the writer, and checks that the transaction can still commit. Call it at most once, after
+   * {@link Dialect#claim} has set the savepoint.
    *
-   * @param isOffsetUnchanged reads under its lock whether the stored offset is still before the
-   *     records
+   * @param isOffsetUnchanged locks the offset row and checks whether the stored offset is still
+   *     before the records
    * @return the number of records that are written
    */
   int callWriter(WriterCall writer, Work<Boolean, SQLException> isOffsetUnchanged)
@@ -185,9 +188,10 @@ final class Transaction {
   }
 
   /**
-   * It is plain SQL, because some drivers send nothing if they see no open transaction.
+   * Runs a savepoint command as plain SQL, because some drivers skip the JDBC call if they see no
+   * open transaction.
    *
-   * @return the refusal, if the transaction has failed or the database lacks the command
+   * @return the error, if the transaction has failed or the database does not support the command
    */
   private Optional<SQLException> useSavepoint(String command, Exception failure)
       throws EndedTransactionException {

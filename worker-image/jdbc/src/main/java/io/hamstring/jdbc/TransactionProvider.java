@@ -19,17 +19,18 @@ public interface TransactionProvider {
   Source sourceFor(DataSource dataSource, Options options);
 
   /**
-   * What a sink asks of its transactions.
+   * A sink's transaction options.
    *
-   * @param isolation a constant of {@link java.sql.Connection}; empty for that of the data source
-   * @param observer surrounds the transaction of each record
+   * @param isolation a constant of {@link java.sql.Connection}; empty for the data source's default
+   * @param observer wraps the transaction of each record
    */
   record Options(boolean isPerRecord, OptionalInt isolation, RecordObserver observer) {
     static final Options DEFAULT = new Options(false, OptionalInt.empty(), RecordObserver.NONE);
   }
 
   /**
-   * Marks the framework's observer. It surrounds a record's own transaction, not only the writer.
+   * Marks the framework's tracing observer, which wraps a record's entire transaction rather than
+   * only the writer.
    */
   interface Tracing extends RecordObserver {}
 

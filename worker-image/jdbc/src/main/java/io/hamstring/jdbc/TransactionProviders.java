@@ -4,7 +4,10 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
-/** Finds the program's {@link TransactionProvider}, and warns if it needs one and has none. */
+/**
+ * Finds the application's {@link TransactionProvider}, and warns if Spring JDBC is present without
+ * one.
+ */
 final class TransactionProviders {
 
   private static final String SPRING_JDBC = "org/springframework/jdbc/core/JdbcTemplate.class";

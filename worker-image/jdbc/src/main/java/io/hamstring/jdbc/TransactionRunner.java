@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 /**
  * Runs the transactions of one sink, with their framework and their observers.
  *
- * @param tracing surrounds {@code observer}; both are {@link RecordObserver#NONE} if records share
- *     a transaction
+ * @param tracing wraps {@code observer}; both are {@link RecordObserver#NONE} if records share a
+ *     transaction
  */
 record TransactionRunner(
     DataSource dataSource,
@@ -26,8 +26,9 @@ record TransactionRunner(
   }
 
   /**
-   * If an observer fails before the transaction, its exception takes the writer's place. So it
-   * fails no record that the database has passed.
+   * Runs a write within the observers. If an observer fails before the transaction, its exception
+   * is thrown in place of the writer, so that it cannot fail a record that the database has already
+   * processed.
    */
   Delivery write(InputRecord first, JdbcBatchWriter writer, Write write) throws Exception {
     Callable<Delivery> commit =
@@ -38,7 +39,10 @@ record TransactionRunner(
         tracing, first, () -> ObservedTransaction.run(observer, first, commit, refusal), refusal);
   }
 
-  /** A framework may not be able to begin without what the observer sets, such as a tenant. */
+  /**
+   * Runs a plain JDBC transaction, because a framework may be unable to begin one without the
+   * context that the observer sets, such as a tenant.
+   */
   <T, E extends Exception> T withoutFramework(Transaction.Work<T, E> work) throws SQLException, E {
     return Transaction.run(dataSource, timeout, work);
   }

@@ -3,13 +3,13 @@ package io.hamstring.jdbc;
 import java.time.Duration;
 
 /**
- * Chooses how many records of a partition share a transaction, so that it takes about a second. It
- * begins with one record, because the time of listeners shows only after the commit.
+ * Chooses how many records of a partition share a transaction, so that it takes about a second. The
+ * size starts at one record, because the time spent in listeners is known only after the commit.
  *
  * <p>If even one record takes long, the target is twice that time. Otherwise a writer with a high
  * cost for each batch would get single records forever.
  *
- * @param leastNanos what a transaction takes however small it is
+ * @param leastNanos the estimated minimum duration of a transaction
  */
 record TransactionSize(int records, long leastNanos) {
 
@@ -18,7 +18,10 @@ record TransactionSize(int records, long leastNanos) {
 
   private static final int MAX_GROWTH = 8;
 
-  /** The size that follows a transaction which has written this many records in this time. */
+  /**
+   * The size of the next transaction, after one that wrote {@code written} records in {@code
+   * nanos}.
+   */
   TransactionSize after(int written, long nanos) {
     if (written == 0) {
       return this;

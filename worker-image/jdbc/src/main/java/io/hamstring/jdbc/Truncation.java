@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Offsets that a partition's row has passed, and that its log no longer had. Kafka gives them to
- * new records, and after a restore from a snapshot it reuses their leader epoch too.
+ * A range of offsets that the database has processed, but that the partition's log has since lost.
+ * Kafka reuses these offsets for new records, and after a restore from a snapshot it reuses their
+ * leader epoch too.
  *
- * @param logEnd the lowest high watermark that a worker has seen since
- * @param nextOffset that of the row
+ * @param logEnd the lowest high watermark that a worker has seen since the truncation
+ * @param nextOffset the offset stored in the partition's row
  */
 record Truncation(InputPosition position, long logEnd, long nextOffset) {
 

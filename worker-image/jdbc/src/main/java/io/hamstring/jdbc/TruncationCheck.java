@@ -14,20 +14,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the rows that are ahead of their logs, and stores where those logs end.
+ * Finds the offset rows that are ahead of their Kafka logs, and stores where those logs end.
  *
- * <p>It asks the leaders after it has read the rows, because a row that is read later may have
- * passed newer records. It asks twice, because only the second response is verified with other
- * brokers.
+ * <p>The leaders are queried after the rows are read, because a row read later may include newer
+ * records. They are queried twice, because only the second response is verified with other brokers.
  */
 record TruncationCheck(DataSource dataSource, SinkTables tables) {
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
 
-  /** A row that has passed records which the group still has to read. */
+  /** An offset row that is ahead of the group's committed offset. */
   private record RowAhead(InputPosition position, StoredOffset row, Optional<Truncation> known) {
 
-    /** The end of its log, if that is lower than the database knows. */
+    /** The log end offset, if it is below both the row and any truncation already stored. */
     Optional<Long> lowerEndIn(Map<Partition, Long> highWatermarks) {
       long knownEnd = known.map(Truncation::logEnd).orElse(row.nextOffset());
       return Optional.ofNullable(highWatermarks.get(position.partition()))
@@ -68,7 +67,10 @@ record TruncationCheck(DataSource dataSource, SinkTables tables) {
     return rows;
   }
 
-  /** It stores nothing if the row has moved since, because the log has then gone on. */
+  /**
+   * Stores a truncation, unless the row has moved since it was read, which shows that the log has
+   * advanced.
+   */
   private Optional<Truncation> store(Connection connection, RowAhead ahead, long logEnd)
       throws SQLException {
     var position = ahead.position();

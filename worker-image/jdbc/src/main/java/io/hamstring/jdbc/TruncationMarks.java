@@ -9,9 +9,9 @@ import java.util.Optional;
  * Stores a {@link Truncation} for later owners, as a range in the table of rejections. A new column
  * would need a permission that the sink's user may lack.
  *
- * <p>The range counts only while its row {@linkplain StoredOffset#isReset is reset} and stands at
- * the range's end. So it ends when a user moves the row, or when a worker of any release advances
- * it. The manual's statement relies on this format.
+ * <p>The range applies only while the partition's offset row {@linkplain StoredOffset#isReset is
+ * reset} and is at the end of the range. It therefore expires when a user moves the row, or when a
+ * worker of any release advances it. The SQL statement in the manual relies on this format.
  */
 record TruncationMarks(SinkTables tables, PartitionKey key) {
 
@@ -29,7 +29,7 @@ record TruncationMarks(SinkTables tables, PartitionKey key) {
         .findFirst();
   }
 
-  /** Replaces an earlier one. The row must be locked. */
+  /** Stores a truncation, replacing any earlier one. The offset row must be locked. */
   void store(Connection connection, StoredOffset row, long logEnd) throws SQLException {
     remove(connection);
     tables

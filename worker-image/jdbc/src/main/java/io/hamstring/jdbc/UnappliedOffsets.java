@@ -14,11 +14,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Records the offsets between a partition's row and its next batch. They are markers of
- * transactions, or records that the worker has given up.
+ * Records the offsets between a partition's offset row and its next batch. They belong to
+ * transaction markers, or to records that the worker has given up.
  *
- * <p>Until Kafka has committed them, they keep the next owner from taking such a record for
- * applied. After that, they stay only if one may be a dead letter, until that is applied.
+ * <p>Until the offsets are committed to Kafka, the entries keep the next owner from treating such a
+ * record as applied. Afterwards, an entry is kept only if it may be a dead letter, until that dead
+ * letter is replayed.
  */
 final class UnappliedOffsets {
 
@@ -28,10 +29,15 @@ final class UnappliedOffsets {
   private final SinkTables tables;
   private final PartitionKey key;
 
-  /** Why single records have failed that the row has not passed. */
+  /**
+   * The failure reasons of individual records that the offset row has not passed yet, by offset.
+   */
   private final NavigableMap<Long, String> reasons = new ConcurrentSkipListMap<>();
 
-  /** Of lower offsets, a request or a tool may have removed what Kafka knew about dead letters. */
+  /**
+   * The first offset given to {@link #passOver} in this process. Below it, a replay request or a
+   * tool may have erased the offset metadata about dead letters.
+   */
   private final AtomicLong firstSeen = new AtomicLong(-1);
 
   UnappliedOffsets(SinkTables tables, PartitionKey key) {
@@ -47,19 +53,19 @@ final class UnappliedOffsets {
     reasons.headMap(nextOffset).clear();
   }
 
-  /** Those among these offsets whose dead letters Kafka once had. */
+  /** The rejections in this range whose dead letters were committed to Kafka. */
   List<Rejection> committed(Connection connection, long first, long last) throws SQLException {
     return tables.rejections().find(connection, key.committed(), first, last);
   }
 
-  /** Those among these offsets whose dead letters Kafka may lack. */
+  /** The rejections in this range whose dead letters may not be committed to Kafka. */
   List<Rejection> uncommitted(Connection connection, long first, long last) throws SQLException {
     return tables.rejections().find(connection, key, first, last);
   }
 
   /**
-   * Records the offsets from the locked row up to {@code offset}, and drops those that are no
-   * longer needed.
+   * Records the offsets from the locked row up to {@code offset}, as unapplied, and drops the
+   * entries that are no longer needed.
    *
    * @return the row's new {@link StoredOffset#lastRejection}
    */
@@ -89,13 +95,15 @@ final class UnappliedOffsets {
     return lastRejection(position, row, offset);
   }
 
-  /** What {@link #passOver} will return. */
+  /** The value that {@link #passOver} will return for the same arguments. */
   static long lastRejection(InputPosition position, StoredOffset row, long offset) {
     long last = row.nextOffset() < offset ? offset - 1 : Math.min(row.lastRejection(), offset - 1);
     return last < position.committedOffset() ? -1 : last;
   }
 
-  /** One for each known reason, and one for the offsets after them. */
+  /**
+   * Splits a range into one rejection per known failure reason, plus one for the remaining offsets.
+   */
   private List<Rejection> between(long first, long end) {
     var rejections = new ArrayList<Rejection>();
     long next = first;
@@ -122,8 +130,8 @@ final class UnappliedOffsets {
   }
 
   /**
-   * Whether a record may be applied. A dead letter may only while its original is recorded as not
-   * applied, and this transaction then clears that.
+   * Whether a record can be applied. A replayed dead letter can be applied only while its original
+   * is recorded as unapplied, and this transaction then clears that entry.
    */
   boolean claim(Connection connection, InputRecord record)
       throws SQLException, ProcessorUnavailableException {
