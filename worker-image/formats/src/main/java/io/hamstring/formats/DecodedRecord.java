@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A record as the stage sees it. Only {@link #key()} is always what Kafka has.
+ * A record as the stage sees it. The key and value may be decoded, but {@link #key()} always
+ * returns the original bytes.
  *
  * @param keySchema null if the key was not decoded
- * @param valueSchema the same for the value
+ * @param valueSchema null if the value was not decoded
  */
 record DecodedRecord(
     InputRecord encoded,
@@ -23,7 +24,7 @@ record DecodedRecord(
     Parsed valueSchema)
     implements InputRecord {
 
-  /** The length of what was decoded. */
+  /** The combined size of the decoded key and value, in bytes. */
   int jsonBytes() {
     return (keySchema == null ? 0 : length(decodedKey)) + (valueSchema == null ? 0 : length(value));
   }
@@ -32,7 +33,7 @@ record DecodedRecord(
     return bytes == null ? 0 : bytes.length;
   }
 
-  /** The record that the worker has passed, which a dead letter must contain. */
+  /** The original, undecoded record, which is what a dead letter must contain. */
   static InputRecord encoded(InputRecord record) {
     return record instanceof DecodedRecord decoded ? decoded.encoded : record;
   }

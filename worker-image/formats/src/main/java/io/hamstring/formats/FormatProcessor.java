@@ -36,7 +36,10 @@ import java.util.function.Supplier;
  */
 public class FormatProcessor<S> implements StageProcessor<S> {
 
-  /** A call takes no further record after this much JSON, which the worker does not count. */
+  /**
+   * A call accepts no more records once it has this much JSON, which the worker's memory budget
+   * does not count.
+   */
   private static final int CALL_BYTES = 1 << 20;
 
   private final StageProcessor<S> stage;
@@ -49,8 +52,9 @@ public class FormatProcessor<S> implements StageProcessor<S> {
   private volatile OutputEncoder encoder;
 
   /**
-   * The most records to decode for a partition whose stage has lately taken fewer than it got, as a
-   * sidecar with one frequent key does. The others would be decoded again for each call.
+   * The maximum number of records to decode per call, for partitions whose stage recently processed
+   * only part of a batch, as a sidecar with one hot key does. Otherwise the remaining records would
+   * be decoded again for each call.
    */
   private final Map<Partition, Integer> limits = new ConcurrentHashMap<>();
 
@@ -74,7 +78,7 @@ public class FormatProcessor<S> implements StageProcessor<S> {
         : new FormatProcessor<>(stage, settings, outputTopics, schemas);
   }
 
-  /** What can make the results wrong, among the schemas and keys that this worker has seen. */
+  /** Warnings about the schemas and keys seen by this worker that can make the results wrong. */
   public List<String> warnings() {
     return warnings.all();
   }
@@ -89,7 +93,7 @@ public class FormatProcessor<S> implements StageProcessor<S> {
       try {
         int largeBytes = decodeSmallRecords(batch, records);
         if (records.isEmpty()) {
-          // It is decoded again, so that it takes no memory while it waits.
+          // The large record is decoded again afterwards, so that it uses no memory while waiting.
           turn = large.toProcess(largeBytes);
           records.add(decoder.decode(batch.records().get(0)));
         }
@@ -140,7 +144,8 @@ public class FormatProcessor<S> implements StageProcessor<S> {
           partial.failure(),
           partial.failedRecords());
     } catch (MismatchException mismatch) {
-      // The state after the earlier records is unknown, so the worker must find the record.
+      // The state after the earlier records is unknown, so fail them all and let the worker isolate
+      // the record.
       return new PartialResult<>(
           new Result.Builder().build(state), 0, mismatch, Math.max(1, partial.records()));
     }
@@ -179,7 +184,10 @@ public class FormatProcessor<S> implements StageProcessor<S> {
     return all;
   }
 
-  /** Inputs need nothing here, so an outage stops only the partitions with an unknown schema. */
+  /**
+   * Loads the output schemas. Input schemas are loaded on demand, so a registry outage blocks only
+   * partitions with an unknown schema.
+   */
   @Override
   public void prepare() throws ProcessorUnavailableException, InterruptedException {
     encoder();
@@ -211,7 +219,7 @@ public class FormatProcessor<S> implements StageProcessor<S> {
     return stage.writesOutsideKafka();
   }
 
-  /** A call may wait for the registry. */
+  /** Always false, because a call may wait for the registry. */
   @Override
   public boolean isNonBlocking() {
     return false;

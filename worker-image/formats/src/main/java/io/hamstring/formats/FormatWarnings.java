@@ -24,7 +24,7 @@ final class FormatWarnings {
 
   private final Map<Kind, String> warnings = new ConcurrentSkipListMap<>();
 
-  /** By topic, whether its first key was that of an input. */
+  /** Per topic, whether the first key written was in the registry's wire format. */
   private final Map<String, Boolean> firstKeys = new ConcurrentHashMap<>();
 
   List<String> all() {
@@ -73,7 +73,7 @@ final class FormatWarnings {
     }
   }
 
-  /** Notes a key of an output that has no schema for keys. */
+  /** Warns if a topic without a key schema receives both registry-encoded and plain keys. */
   void checkKey(String topic, boolean isEncoded) {
     if (firstKeys.computeIfAbsent(topic, first -> isEncoded) != isEncoded) {
       add(

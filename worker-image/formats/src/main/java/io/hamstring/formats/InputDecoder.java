@@ -12,13 +12,16 @@ import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.UndecidedFailureException;
 
-/** Turns what the worker has read into what a stage gets. Thread-safe. */
+/**
+ * Decodes input records from the registry's wire format to the JSON that a stage receives.
+ * Thread-safe.
+ */
 record InputDecoder(
     FormatSettings settings, SchemaCache schemas, LargeRecords large, FormatWarnings warnings) {
 
   private record Part(Parsed schema, Decoded decoded) {}
 
-  /** Throws what the stage would throw for this kind of failure. */
+  /** Decodes a record, and reports failures with the exceptions of the stage API. */
   DecodedRecord decode(InputRecord record)
       throws ProcessorUnavailableException, UndecidedFailureException, InterruptedException {
     var key =

@@ -2,12 +2,12 @@ package io.hamstring.formats;
 
 import io.hamstring.stage.InputRecord;
 
-/** A record that is read from another topic than its producer's, such as a dead letter. */
+/** A record read from a topic other than the one it was produced to, such as a dead letter. */
 public interface MovedRecord extends InputRecord {
 
   /**
-   * The topic in whose subjects its schemas are looked up: its {@link #firstTopic()}, or any input
-   * if that is unknown. The subject only selects the context of the registry.
+   * The topic whose subjects are used to look up the record's schemas: {@link #firstTopic()}, or
+   * any input if that is unknown. The subject only selects the registry context.
    */
   String schemaTopic();
 }

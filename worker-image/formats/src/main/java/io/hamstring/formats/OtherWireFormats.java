@@ -4,8 +4,9 @@ import io.hamstring.stage.InputRecord;
 import java.util.List;
 
 /**
- * Recognizes producers that put the ID of a schema elsewhere. A header alone proves nothing,
- * because programs copy headers into their outputs. So it only explains a failure.
+ * Recognizes producers that do not put the schema ID in the standard prefix. A header alone proves
+ * nothing, because applications copy headers into their outputs, so this class is used only to
+ * explain a failure.
  */
 final class OtherWireFormats {
 
@@ -37,7 +38,7 @@ final class OtherWireFormats {
         : failure;
   }
 
-  /** The failure loses its own remedy, which would mislead. */
+  /** Builds the message, dropping the original failure's remedy because it would mislead. */
   private static String message(WireFormat part, String place, String settings, String failure) {
     return "the schema ID of the %s is %s, which is not supported; give the producer %s (%s)"
         .formatted(part, place, settings, failure.split("; ", 2)[0]);

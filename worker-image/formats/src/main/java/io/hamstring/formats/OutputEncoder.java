@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Turns what a stage has made of decoded records into what the worker writes. Thread-safe. */
+/** Encodes a stage's JSON outputs in the registry's wire format. Thread-safe. */
 final class OutputEncoder {
 
   private static final Schemas NONE = new Schemas(null, null);
@@ -35,10 +35,12 @@ final class OutputEncoder {
   private final LargeRecords large;
   private final FormatWarnings warnings;
 
-  /** Each is null if that part is written as it is. */
+  /**
+   * The schemas of an output topic. A null schema means that the key or value is written unchanged.
+   */
   private record Schemas(Parsed key, Parsed value) {}
 
-  /** Fetches the schemas of all outputs at the same time. */
+  /** Creates the encoder, fetching the schemas of all outputs concurrently. */
   OutputEncoder(
       FormatSettings settings,
       Destinations destinations,
@@ -98,7 +100,10 @@ final class OutputEncoder {
     }
   }
 
-  /** The result with encoded outputs, and with the records that the worker has passed. */
+  /**
+   * Returns the result with its outputs encoded, and with the original input records in place of
+   * the decoded ones.
+   */
   <S> Result<S> encode(Result<S> result) throws MismatchException, InterruptedException {
     var outputs = new ArrayList<OutputRecord>(result.outputs().size());
     InputRecord source = null;
@@ -168,8 +173,8 @@ final class OutputEncoder {
   }
 
   /**
-   * A stage may pass on the key of a source in either of its forms. Without a schema it keeps its
-   * bytes, and so its partition.
+   * Encodes an output's key. A stage can forward a source's key in either decoded or original form.
+   * Without a key schema, the original bytes are written, so the key keeps its partition.
    */
   private byte[] key(OutputRecord output, Parsed schema) throws MismatchException {
     var key = output.key();
@@ -195,7 +200,7 @@ final class OutputEncoder {
     return WireFormat.KEY.encode(key, schema);
   }
 
-  /** The source whose key the output has, or null. */
+  /** The source record with the same key as the output, or null. */
   private static DecodedRecord sourceOfKey(OutputRecord output) {
     for (var source : output.sources()) {
       if (source instanceof DecodedRecord decoded

@@ -20,10 +20,10 @@ import java.util.Locale;
 
 /**
  * Converts a key or a value between JSON and the wire format of Confluent's Schema Registry: a zero
- * byte, the ID of a schema in four bytes, and the content. Null stays null.
+ * byte, the ID of a schema in four bytes, and the content. A null key or value stays null.
  */
 public enum WireFormat {
-  /** A key whose schema has only text is that text, without the quotes of JSON. */
+  /** A key whose schema allows only strings is passed as plain text, without JSON quotes. */
   KEY,
   VALUE;
 
@@ -31,17 +31,17 @@ public enum WireFormat {
   private static final int HEADER_BYTES = 1 + Integer.BYTES;
   private static final byte[] NULL = "null".getBytes(UTF_8);
 
-  /** Whether the bytes begin as this format does. JSON and text never do. */
+  /** Whether the bytes begin with the magic byte and a schema ID, which JSON and text never do. */
   public static boolean hasHeader(byte[] bytes) {
     return bytes != null && bytes.length >= HEADER_BYTES && bytes[0] == MAGIC;
   }
 
-  /** The subject that has this part's schemas, if subjects are named after topics. */
+  /** The subject of a topic's key or value schemas under the topic name strategy. */
   public String subjectOf(String topic) {
     return topic + (this == KEY ? "-key" : "-value");
   }
 
-  /** Reads the bytes of a topic with the schema that they name. */
+  /** Decodes bytes from a topic, using the schema whose ID they contain. */
   public byte[] decode(byte[] bytes, String topic, SchemaCache schemas)
       throws MismatchException, RegistryException, InterruptedException {
     return bytes == null ? null : decode(bytes, schemaOf(bytes, topic, schemas)).content();
@@ -82,17 +82,22 @@ public enum WireFormat {
         : json;
   }
 
-  /** The types in decoded bytes. The schema is null if they were not decoded. */
+  /**
+   * The union branches used in an input's bytes. The schema is null if the input was not decoded.
+   */
   Original original(byte[] bytes, Parsed schema) {
     return schema == null ? Original.NONE : codecOf(schema).original(bytes, HEADER_BYTES);
   }
 
-  /** Writes JSON with a schema. */
+  /** Encodes JSON with a schema. Returns null for null. */
   public byte[] encode(byte[] json, Parsed schema) throws MismatchException {
     return json == null ? null : encode(json, schema, Original.NONE);
   }
 
-  /** Here, null is the null of the schema. */
+  /**
+   * Encodes JSON with a schema. Unlike the public overload, it encodes null as the schema's null
+   * value.
+   */
   byte[] encode(byte[] json, Parsed schema, Original original) throws MismatchException {
     if (schema.encryption().isPresent()) {
       throw new MismatchException("the schema with the ID " + schema.id() + clearText(schema));
@@ -110,7 +115,7 @@ public enum WireFormat {
     }
   }
 
-  /** The rest of a sentence about a schema that demands encryption. */
+  /** The end of an error message about a schema that requires encryption. */
   static String clearText(Parsed schema) {
     return " has the rule %s, which Hamstring does not run, so it would be written in clear text"
         .formatted(schema.encryption().orElseThrow());

@@ -53,7 +53,7 @@ final class AvroCodec implements Codec {
   }
 
   private static Schema parse(SchemaSource source) {
-    // Registries contain schemas from releases of Avro that checked neither names nor defaults.
+    // Registries contain schemas from Avro releases that validated neither names nor defaults.
     var parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
     source.references().stream()
         .map(SchemaSource.Reference::text)
@@ -109,7 +109,10 @@ final class AvroCodec implements Codec {
     return isBareBytes ? withoutLength(bytes) : bytes;
   }
 
-  /** Confluent's serializers write these without their length. */
+  /**
+   * Whether the schema is top-level {@code bytes}, which Confluent's serializers write without a
+   * length prefix.
+   */
   private boolean isBareBytes(AvroRules chosen) {
     return schema.getType() == Schema.Type.BYTES
         && (chosen == AvroRules.SECOND
@@ -129,7 +132,10 @@ final class AvroCodec implements Codec {
     return hasTextKeys;
   }
 
-  /** Beside a number, a text needs its quotes, or "1" and 1 would be the same key. */
+  /**
+   * Whether keys are unquoted text. In a union with numbers, strings keep their quotes, or "1" and
+   * 1 would be the same key.
+   */
   private boolean hasTextKeys(AvroRules chosen) {
     if (chosen != AvroRules.SECOND) {
       return schema.getType() == Schema.Type.STRING;
@@ -145,7 +151,9 @@ final class AvroCodec implements Codec {
     return Optional.ofNullable(isKey ? keyFault : fault);
   }
 
-  /** Null if both mappings give the same JSON. */
+  /**
+   * Describes what mapping v1 gets wrong in this type; null if both mappings produce the same JSON.
+   */
   private String faultIn(Schema type, Set<String> seen) {
     if (AvroUnions.hasSeveralRecords(type)) {
       return "has a union of several records, and a new or changed one is written as the first that fits";

@@ -5,27 +5,33 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Type;
 
-/** What an Avro type stands for. As Avro demands, an invalid logical type means nothing. */
+/**
+ * The logical meaning of an Avro type. As the Avro specification requires, an invalid logical type
+ * is ignored.
+ */
 enum AvroMeaning {
   PLAIN,
   /** A number with a {@link TimeType}. */
   TIME,
-  /** A date or timestamp in which Debezium has numbers of its own for infinity. */
+  /** A date or timestamp for which Debezium uses special numbers to represent infinity. */
   DEBEZIUM_TIME,
-  /** Bytes with the scale of the schema. */
+  /** Unscaled digits, with the scale defined by the schema. */
   DECIMAL,
-  /** Kafka Connect's decimal where Avro's is invalid, as with a scale above the precision. */
+  /**
+   * A Kafka Connect decimal that is not a valid Avro decimal, for example because its scale exceeds
+   * its precision.
+   */
   CONNECT_DECIMAL,
   /** Bytes that contain the digits and their scale. */
   BIG_DECIMAL,
   /** Debezium's record of scale and digits. */
   VARIABLE_SCALE_DECIMAL,
-  /** 16 bytes. */
+  /** A UUID stored in 16 bytes. */
   UUID;
 
   private static final int UUID_BYTES = 16;
 
-  /** What Connect's converters write if a decimal has none. */
+  /** The precision that Kafka Connect's converters write if a decimal has none. */
   private static final Integer CONNECT_PRECISION = 64;
 
   static AvroMeaning of(Schema schema, AvroRules rules) {
@@ -85,7 +91,7 @@ enum AvroMeaning {
     };
   }
 
-  /** The type of a number, or null. */
+  /** The date or time type that a numeric schema represents, or null. */
   static TimeType timeType(Schema schema) {
     var type = TimeType.of(String.valueOf(schema.getProp("logicalType")));
     return type != null ? type : TimeType.of(String.valueOf(schema.getProp("connect.name")));

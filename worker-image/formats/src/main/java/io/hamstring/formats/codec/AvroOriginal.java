@@ -10,7 +10,9 @@ import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.BinaryDecoder;
 
-/** The type of each value in an Avro input. It is read only if an output's union needs it. */
+/**
+ * The type of each value in an Avro input, parsed lazily when an output must choose a union branch.
+ */
 final class AvroOriginal implements Original {
 
   private final AvroCodec codec;
@@ -22,8 +24,8 @@ final class AvroOriginal implements Original {
   /**
    * A value of the input.
    *
-   * @param type never a union
-   * @param parts by name or index
+   * @param type the value's actual type, never a union
+   * @param parts the nested values, by field name or array index
    */
   record Value(Schema type, long fingerprint, Map<Object, Value> parts) {
 
@@ -53,7 +55,10 @@ final class AvroOriginal implements Original {
     return root;
   }
 
-  /** The object, array or item with this content, unless the input has it with different types. */
+  /**
+   * Finds the input's object, array or array item with this content. Returns {@code UNKNOWN} if
+   * there is none, or if it occurs with different types.
+   */
   Value find(long fingerprint) {
     return root() == Value.UNKNOWN ? root : movable.getOrDefault(fingerprint, Value.UNKNOWN);
   }
@@ -94,7 +99,7 @@ final class AvroOriginal implements Original {
     return json.isContainerNode() ? remember(value) : value;
   }
 
-  /** Equal values share one object. */
+  /** Indexes a value by fingerprint, so that equal values share one object. */
   private Value remember(Value value) {
     var known =
         movable.merge(

@@ -19,8 +19,8 @@ import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
 /**
- * Copies the values of one schema from Avro's decoder to JSON. It builds no objects in between, so
- * a record cannot claim memory by a length or a count. Thread-safe.
+ * Copies the values of one schema from Avro's decoder to JSON. No intermediate objects are built,
+ * so a bogus length or count in a record cannot exhaust the memory. Thread-safe.
  */
 final class AvroReader {
 
@@ -39,7 +39,7 @@ final class AvroReader {
     root = step(schema);
   }
 
-  /** Copies all that the decoder has, and throws if that is not exactly one value. */
+  /** Copies the decoder's entire input, and throws if it is not exactly one value. */
   void read(BinaryDecoder avro, JsonGenerator json) throws IOException {
     try {
       root.copy(avro, json);
@@ -126,7 +126,9 @@ final class AvroReader {
     };
   }
 
-  /** The name is null if the JSON has none. */
+  /**
+   * The step for a record. {@code name} is written as the {@code @type} member, unless it is null.
+   */
   private Step record(Schema schema, String name) {
     var fields = records.containsKey(schema) ? records.get(schema) : fields(schema);
     return (avro, json) -> {
@@ -150,7 +152,7 @@ final class AvroReader {
             values[i].copy(avro, json);
           }
         };
-    // A field may have the type of its own record.
+    // Register the step before building the fields, because a record type can be recursive.
     records.put(schema, record);
     for (var field : fields) {
       names[field.pos()] = new SerializedString(field.name());

@@ -1,11 +1,17 @@
 package io.hamstring.formats.codec;
 
-/** The ways in which Avro becomes JSON. */
+/** The rule sets for converting Avro to JSON. */
 enum AvroRules {
-  /** Keys with the first mapping. Tables hold them, so even wrong ones stay as they are. */
+  /**
+   * Keys with mapping v1. They are stored in users' tables, so even incorrect conversions must not
+   * change.
+   */
   FIRST_KEYS,
-  /** Values with the first mapping. They also have Debezium's infinity and Connect's decimals. */
+  /**
+   * Values with mapping v1. Unlike keys, they support Debezium's infinity and Kafka Connect's
+   * decimals.
+   */
   FIRST_VALUES,
-  /** Keys and values with the second mapping. */
+  /** Keys and values with mapping v2. */
   SECOND
 }

@@ -73,7 +73,7 @@ final class AvroScalars {
     }
   }
 
-  /** The type, for messages. */
+  /** Describes the type for error messages. */
   static String describe(Schema schema, AvroMeaning meaning) {
     if (meaning == AvroMeaning.CONNECT_DECIMAL) {
       return "a decimal with the scale " + AvroMeaning.connectScale(schema);
@@ -122,7 +122,7 @@ final class AvroScalars {
     }
   }
 
-  /** Avro itself would write a question mark for half of a surrogate pair. */
+  /** Writes a string, rejecting unpaired surrogates, which Avro would write as question marks. */
   static void writeString(String text, Encoder avro) throws IOException {
     try {
       avro.writeBytes(UTF_8.newEncoder().encode(CharBuffer.wrap(text)));
@@ -139,7 +139,7 @@ final class AvroScalars {
     }
   }
 
-  /** It is never rounded. */
+  /** Writes a decimal, and fails rather than rounding it. */
   private static void decimal(Schema schema, BigDecimal number, Encoder avro) throws IOException {
     var type = (LogicalTypes.Decimal) schema.getLogicalType();
     var scaled = number.setScale(type.getScale());
@@ -160,7 +160,7 @@ final class AvroScalars {
     }
   }
 
-  /** A number may be in quotes, because JavaScript loses digits of large ones. */
+  /** Reads a number, which may be quoted because JavaScript loses digits of large numbers. */
   private static BigDecimal number(JsonNode json) throws IOException {
     if (json.isNumber()) {
       return BoundedJson.checked(json.decimalValue());

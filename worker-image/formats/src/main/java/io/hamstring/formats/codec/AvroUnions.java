@@ -8,10 +8,12 @@ import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 import org.apache.avro.Schema.Type;
 
-/** Says which branches of a union can hold a JSON value. */
+/** Determines which branches of an Avro union can hold a JSON value. */
 record AvroUnions(AvroRules rules) {
 
-  /** The member with the name of a record. Avro allows no field with this name. */
+  /**
+   * The JSON member that holds a record's type name. Avro does not allow a field with this name.
+   */
   static final String TYPE = "@type";
 
   private static final int DOUBLE_BITS = 53;
@@ -21,7 +23,10 @@ record AvroUnions(AvroRules rules) {
     return schema.isUnion() && schema.getTypes().stream().filter(AvroMeaning::isRecord).count() > 1;
   }
 
-  /** Old releases of Avro did not check the names of fields. */
+  /**
+   * Whether the type is a record that can carry {@link #TYPE}. Old Avro releases did not validate
+   * field names, so a field may have that name.
+   */
   static boolean canBeNamed(Schema schema) {
     return AvroMeaning.isRecord(schema) && schema.getField(TYPE) == null;
   }
@@ -32,8 +37,9 @@ record AvroUnions(AvroRules rules) {
   }
 
   /**
-   * With the first mapping, stages may still send Connect's decimal in Base64. Its keys are read in
-   * Base64, but a stage can build one from the number in a value.
+   * The meaning with which to write a JSON value. With mapping v1, a Kafka Connect decimal is
+   * accepted both in Base64 and as a number: such keys are read as Base64, but a stage can build
+   * one from the number in a value.
    */
   AvroMeaning meaningFor(Schema schema, JsonNode json) {
     if (isDecimalInBase64(schema) && json.isNumber()) {
@@ -50,7 +56,10 @@ record AvroUnions(AvroRules rules) {
         && AvroMeaning.of(schema, AvroRules.FIRST_VALUES) == AvroMeaning.CONNECT_DECIMAL;
   }
 
-  /** The branches for this kind of JSON. Those that keep the value best are first. */
+  /**
+   * The branches that accept this kind of JSON value, with those that preserve the value best
+   * first.
+   */
   List<Schema> candidates(Schema union, JsonNode json) {
     return union.getTypes().stream()
         .filter(branch -> hasKindOf(branch, json))
@@ -87,7 +96,7 @@ record AvroUnions(AvroRules rules) {
     };
   }
 
-  /** Whether a changed value would be read from the branch as it is now, if it fits at all. */
+  /** Whether a changed value, if it fits the branch, would be read back from it unaltered. */
   boolean keeps(Schema branch, JsonNode json) {
     if (json.isContainerNode()) {
       return true;
@@ -110,7 +119,7 @@ record AvroUnions(AvroRules rules) {
     };
   }
 
-  /** The types, for messages. */
+  /** Describes the types for error messages. */
   String describe(List<Schema> types) {
     return types.stream()
         .map(type -> AvroScalars.describe(type, AvroMeaning.of(type, rules)))

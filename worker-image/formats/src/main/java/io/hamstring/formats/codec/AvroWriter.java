@@ -23,7 +23,10 @@ import org.apache.avro.io.EncoderFactory;
 /** Passes one JSON document to Avro's encoder. Not thread-safe. */
 final class AvroWriter {
 
-  /** Unions within unions can need a number of attempts that doubles with each level. */
+  /**
+   * Limits backtracking, because with nested unions the number of attempts can double with each
+   * level.
+   */
   private static final int MAX_FAILED_BRANCHES = 100_000;
 
   private final AvroRules rules;
@@ -31,7 +34,10 @@ final class AvroWriter {
   private final OutputPath path;
   private int failedBranches;
 
-  /** While a branch is tried, each unknown field counts against it, even if it is null. */
+  /**
+   * The number of branch attempts in progress. During an attempt, an unknown field rules out the
+   * branch even if the field is null.
+   */
   private int openAttempts;
 
   private AvroWriter(AvroRules rules, OutputPath path) {
@@ -108,12 +114,15 @@ final class AvroWriter {
     write(branch, json, avro);
   }
 
-  /** The branch that an object names or has had, or null. It never becomes another one. */
+  /**
+   * The branch that an object specifies in {@code @type}, or had in the input if it is unchanged;
+   * otherwise null. No other branch is then tried.
+   */
   private Schema knownObject(List<Schema> candidates, JsonNode json) throws IOException {
     if (!json.isObject()) {
       return null;
     }
-    // In a map, the member is an ordinary entry.
+    // In a map, "@type" is an ordinary entry.
     if (rules == AvroRules.SECOND
         && json.has(AvroUnions.TYPE)
         && (candidates.stream().allMatch(AvroUnions::canBeNamed)
@@ -144,7 +153,8 @@ final class AvroWriter {
     for (var branch : candidates) {
       attempt(union, branch, json).ifPresent(bytes -> fits.put(branch, bytes));
     }
-    // A map cannot be named, so it stays one, and otherwise gives way to a record.
+    // A map has no "@type". It wins only if the input had a map here; otherwise a matching record
+    // wins.
     var map = named(List.copyOf(fits.keySet()), Type.MAP.getName());
     if (fits.size() > 1 && map.isPresent()) {
       countFailedBranch();
@@ -160,12 +170,16 @@ final class AvroWriter {
     if (fits.isEmpty()) {
       throw new IOException("it fits none of " + unions.describe(candidates) + remedy);
     }
-    // Unlike a misfit, this must not make an outer union take another branch.
+    // Unchecked, because unlike a mismatch, an ambiguity must not make an outer union try another
+    // branch.
     throw new AvroRuntimeException(
         "it could be " + unions.describe(List.copyOf(fits.keySet())) + remedy);
   }
 
-  /** The branch of the input comes first. If none fits, the last one gives the reason. */
+  /**
+   * Writes the first branch that fits, trying the input's branch first. If none fits, the last
+   * branch's error is reported.
+   */
   private byte[] firstFit(Schema union, List<Schema> candidates, JsonNode json) throws IOException {
     var ordered = new ArrayList<>(candidates);
     path.origin()
@@ -189,7 +203,7 @@ final class AvroWriter {
     return exactly(union, ordered.get(ordered.size() - 1), json);
   }
 
-  /** The value in this branch, if it fits. */
+  /** The value encoded in this branch, or empty if it does not fit. */
   private Optional<byte[]> attempt(Schema union, Schema branch, JsonNode json) throws IOException {
     int depth = path.depth();
     try {
@@ -279,7 +293,7 @@ final class AvroWriter {
     }
   }
 
-  /** After a failure, the path stays at the field that has caused it. */
+  /** Writes a nested value. After a failure, the path remains at the field that caused it. */
   private void writeAt(Object step, Schema schema, JsonNode json, BinaryEncoder avro)
       throws IOException {
     path.enter(step);

@@ -40,7 +40,8 @@ final class BoundedJson {
                           .build())
                   .streamWriteConstraints(
                       StreamWriteConstraints.builder().maxNestingDepth(Codec.MAX_DEPTH).build())
-                  // Unlike Java's own, this one writes the same digits in each release of Java.
+                  // Unlike the JDK's formatter, this one writes the same digits in every Java
+                  // release.
                   .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
                   .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
                   .build())
@@ -57,7 +58,7 @@ final class BoundedJson {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
-  /** Returns the JSON, or names the field at which the content has failed. */
+  /** Returns the JSON, or throws an exception that identifies the field at which writing failed. */
   static byte[] write(int expectedBytes, Content content) throws MismatchException {
     var output = new Output(expectedBytes);
     try (var json = MAPPER.getFactory().createGenerator(output)) {
@@ -120,7 +121,9 @@ final class BoundedJson {
     json.writeNumber(checked(new BigDecimal(new BigInteger(unscaled), scale)).toPlainString());
   }
 
-  /** A short text such as 1e999999999 can stand for a huge number. */
+  /**
+   * Enforces the digit limit, because a short text such as 1e999999999 can represent a huge number.
+   */
   static BigDecimal checked(BigDecimal number) throws IOException {
     long before = Math.max(1, (long) number.precision() - number.scale());
     if (before + Math.max(0, number.scale()) > Codec.MAX_DIGITS) {

@@ -4,7 +4,9 @@ import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.schema.Codec;
 import io.hamstring.formats.schema.SchemaSource;
 
-/** The entry to this package, which is loaded together with the isolated libraries. */
+/**
+ * The entry point of this package, which is loaded by the class loader of the isolated libraries.
+ */
 public final class Codecs implements Codec.Factory {
 
   @Override

@@ -6,29 +6,32 @@ import java.util.stream.Stream;
 import org.apache.avro.Schema;
 
 /**
- * The numbers that Debezium sends for PostgreSQL's infinity in days and milliseconds. {@link
- * TimeType} has those for microseconds.
+ * The numbers that Debezium sends for PostgreSQL's infinity in day and millisecond types. {@link
+ * TimeType} handles microseconds.
  *
- * @param positive the first one is written
+ * @param positive the numbers read as infinity, of which the first is used for writing
  */
 record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative) {
 
   private static final List<Long> LAST_MILLIS = List.of(9_223_372_036_825_200L);
   private static final List<Long> FIRST_MILLIS = List.of(-9_223_372_036_832_400L);
 
-  /** A snapshot has one of the last two days, by time zone. The others are from the log. */
+  /**
+   * The first two dates come from the replication log. A snapshot produces one of the last two,
+   * depending on the time zone.
+   */
   private static final List<Long> LAST_DAYS =
       days("+5877611-06-21", "-5877611-06-21", "+292278994-08-16", "+292278994-08-17");
 
   private static final List<Long> FIRST_DAYS =
       days("-5877611-06-22", "+292269055-12-02", "+292269055-12-03");
 
-  /** Debezium cuts them to 32 bits. */
+  /** Converts dates to epoch days, truncated to 32 bits as Debezium does. */
   private static List<Long> days(String... dates) {
     return Stream.of(dates).map(date -> (long) (int) LocalDate.parse(date).toEpochDay()).toList();
   }
 
-  /** Null if the type has no such numbers. */
+  /** The infinity values for this schema, or null if its type has none. */
   static DebeziumInfinity of(Schema schema) {
     return switch (String.valueOf(schema.getProp("connect.name"))) {
       case "io.debezium.time.Timestamp", "org.apache.kafka.connect.data.Timestamp" ->

@@ -5,8 +5,8 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * Gives equal JSON values equal numbers of 64 bits. The order of members and the spelling of
- * numbers do not count, because a stage may print its input again. Not thread-safe.
+ * Computes 64-bit fingerprints that are equal for equal JSON values. Member order and number
+ * formatting are ignored, because a stage may reserialize its input. Not thread-safe.
  */
 final class JsonFingerprints {
 
@@ -17,7 +17,7 @@ final class JsonFingerprints {
   long of(JsonNode json) {
     long hash = mixed(json.getNodeType().ordinal());
     if (json.isNumber()) {
-      // A double cannot tell large IDs apart.
+      // Include the remainder, because a double cannot distinguish large IDs.
       long rest = json.isLong() ? json.longValue() - (long) json.doubleValue() : 0;
       return mixed(mixed(hash + Double.doubleToLongBits(json.doubleValue())) + rest);
     }

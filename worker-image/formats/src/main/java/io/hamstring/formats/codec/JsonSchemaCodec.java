@@ -23,10 +23,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** JSON that is passed on as it is. Outputs are checked, and with the first mapping inputs too. */
+/**
+ * The codec for JSON Schema, which passes the JSON through. Outputs are validated, and with mapping
+ * v1 so are inputs.
+ */
 final class JsonSchemaCodec implements Codec {
 
-  /** Each round validates the whole output again. */
+  /**
+   * Limits the rounds of removing null members, because each round validates the whole output
+   * again.
+   */
   private static final int MAX_REMOVALS = 200;
 
   private static final Set<String> UNKNOWN_MEMBER =
@@ -40,7 +46,7 @@ final class JsonSchemaCodec implements Codec {
   private final Set<String> propertyNames;
   private volatile boolean hasRefusedInput;
 
-  /** One of several named types that a whole value can have. */
+  /** A named branch of the schema's top-level {@code oneOf} or {@code anyOf}. */
   private record Branch(String name, Schema schema) {}
 
   JsonSchemaCodec(SchemaSource source, Mapping mapping) {
@@ -88,7 +94,10 @@ final class JsonSchemaCodec implements Codec {
     return new Decoded(Arrays.copyOfRange(bytes, offset, bytes.length), typeName(json));
   }
 
-  /** Inputs may have nulls that their branch does not allow. */
+  /**
+   * The name of the only matching branch, or else the schema's title. Null members are ignored if
+   * necessary, because inputs may have nulls that their branch does not allow.
+   */
   private String typeName(JsonNode json) {
     var fitting = branchesOf(json);
     if (fitting.isEmpty() && !branches.isEmpty() && removeNulls(json, name -> true)) {
@@ -108,7 +117,7 @@ final class JsonSchemaCodec implements Codec {
     int removals = 0;
     for (var error = first; error != null; error = firstError(json)) {
       if (++removals > MAX_REMOVALS || !removeNullsOf(error, json)) {
-        // A required member that was null is missing by now.
+        // If a required member was null and has been removed, report the original type error.
         throw mismatch(
             "required".equals(error.getKeyword()) && "type".equals(first.getKeyword())
                 ? first
@@ -124,7 +133,7 @@ final class JsonSchemaCodec implements Codec {
   private boolean removeNullsOf(Error error, JsonNode json) {
     var place = error.getInstanceLocation();
     if (isInUnion(error)) {
-      // A name that no branch knows cannot decide between them.
+      // Removing a member that no branch declares cannot change which branch matches.
       if (editAt(
           json, place, 0, part -> removeNulls(part, name -> !propertyNames.contains(name)))) {
         return true;
@@ -146,7 +155,10 @@ final class JsonSchemaCodec implements Codec {
         || error.getEvaluationPath().contains("anyOf");
   }
 
-  /** An index stands for all items, so that a long array needs one round. */
+  /**
+   * Applies an edit at a path. An array index stands for all items, so that a long array requires
+   * only one round.
+   */
   private static boolean editAt(JsonNode json, NodePath path, int depth, Predicate<JsonNode> edit) {
     if (depth == path.getNameCount()) {
       return edit.test(json);

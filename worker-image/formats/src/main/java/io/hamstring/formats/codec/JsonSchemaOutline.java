@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** What the text of a JSON Schema says about names and types, without validating anything. */
+/** Reads names and types from the text of a JSON Schema, without validating anything. */
 final class JsonSchemaOutline {
 
   /** The base of relative references. */
@@ -29,7 +29,10 @@ final class JsonSchemaOutline {
     this.source = source;
   }
 
-  /** A relative name has been resolved against the ID of the schema that uses it. */
+  /**
+   * The text of the schema at this address, or null. References are also matched by suffix, because
+   * a relative name has been resolved against the referring schema's ID.
+   */
   static String textAt(String address, SchemaSource source) {
     if (LOCATION.equals(address)) {
       return source.text();
@@ -44,7 +47,7 @@ final class JsonSchemaOutline {
         .orElse(null);
   }
 
-  /** Null if it has none. */
+  /** The schema's title, or null. */
   String title() {
     return title(root());
   }
@@ -53,7 +56,7 @@ final class JsonSchemaOutline {
     return (part.schema.has("title") ? part : resolved(part)).schema.path("title").textValue();
   }
 
-  /** The keyword with the branches of a schema. */
+  /** The keyword that lists a schema's branches. */
   static String unionKeyword(JsonNode schema) {
     return schema.has("oneOf") ? "oneOf" : "anyOf";
   }
@@ -64,7 +67,7 @@ final class JsonSchemaOutline {
     return title == null ? branch.path("$ref").textValue() : title;
   }
 
-  /** The types that a whole value can have. The empty name stands for any. */
+  /** The possible top-level types. An empty string means any type. */
   Set<String> types() {
     var types = new HashSet<String>();
     addTypes(root(), types, new HashSet<>());

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 
-/** The way to the value of an output that is being written, and what the input had there. */
+/**
+ * The path to the output value that is being written, and the type that the input had at that path.
+ */
 final class OutputPath {
 
   private final List<Object> steps = new ArrayList<>();
@@ -25,7 +27,7 @@ final class OutputPath {
     this.original = original;
   }
 
-  /** Goes to the member with a name, or the item with an index. */
+  /** Descends to the member with this name, or the array item with this index. */
   void enter(Object step) {
     steps.add(step);
   }
@@ -44,7 +46,10 @@ final class OutputPath {
     return steps.stream().map(step -> "/" + step).collect(Collectors.joining());
   }
 
-  /** Follows the same way in the input, and jumps to values that the stage has only moved. */
+  /**
+   * Finds the input value that corresponds to the current output value, either at the same path or,
+   * if the stage moved it, by content.
+   */
   Optional<Origin> origin() {
     if (!(original instanceof AvroOriginal input)) {
       return Optional.empty();

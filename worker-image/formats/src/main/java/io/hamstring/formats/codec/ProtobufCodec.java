@@ -22,10 +22,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** A Protobuf message, after the positions that name its type within the schema. */
+/**
+ * The codec for a Protobuf message, which is preceded by the message indexes that identify its type
+ * within the schema.
+ */
 final class ProtobufCodec implements Codec {
 
-  /** Two bytes of an empty message become objects of about 200 bytes. */
+  /**
+   * Limits the nested messages per record, because a two-byte empty message becomes about 200 bytes
+   * of objects.
+   */
   private static final int MAX_MESSAGES = 50_000;
 
   private final FileDescriptor file;
@@ -62,7 +68,7 @@ final class ProtobufCodec implements Codec {
     return DiscardUnknownFieldsParser.wrap(parser).parseFrom(bytes, start, bytes.length - start);
   }
 
-  /** No positions stand for the first message. */
+  /** Reads the message indexes. An empty list means the schema's first message. */
   private Descriptor readType(CodedInputStream input) throws IOException {
     int positions = input.readSInt32();
     if (positions < 0) {
@@ -82,7 +88,10 @@ final class ProtobufCodec implements Codec {
     return types.get(index);
   }
 
-  /** Refuses a record before it takes memory. Returns the count including this message's. */
+  /**
+   * Rejects a record with too many messages before it is parsed into memory. Returns {@code before}
+   * plus this message and its nested messages.
+   */
   private static int countMessages(Descriptor type, CodedInputStream input, int depth, int before)
       throws IOException {
     if (before >= MAX_MESSAGES) {
@@ -136,7 +145,10 @@ final class ProtobufCodec implements Codec {
     return isKey && isWellKnown() ? Optional.of(QUOTED_KEYS) : Optional.empty();
   }
 
-  /** Only such messages, as StringValue and Timestamp, can be text. */
+  /**
+   * Whether the schema defines well-known types such as StringValue or Timestamp, the only messages
+   * that can map to plain text.
+   */
   private boolean isWellKnown() {
     return "google.protobuf".equals(file.getPackage()) || "google.type".equals(file.getPackage());
   }

@@ -39,7 +39,10 @@ final class ProtobufFiles {
     }
   }
 
-  /** An unknown import is left out. It matters only if a field has one of its types. */
+  /**
+   * Links one file. An unknown import is omitted, which matters only if a field uses one of its
+   * types.
+   */
   private FileDescriptor link(String name, String text)
       throws IOException, DescriptorValidationException {
     // Some clients register the compiled form.
@@ -70,7 +73,7 @@ final class ProtobufFiles {
 
   private FileDescriptor imported(String name) throws IOException, DescriptorValidationException {
     if (!linked.containsKey(name)) {
-      // This entry ends a cycle of imports.
+      // The null placeholder breaks import cycles.
       linked.put(name, null);
       var text = references.containsKey(name) ? references.get(name) : builtIn(name);
       linked.put(name, text == null ? null : link(name, text));

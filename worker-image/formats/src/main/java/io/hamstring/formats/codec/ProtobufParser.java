@@ -63,7 +63,8 @@ final class ProtobufParser {
     if (isSet(tree.getOptions(), "map_entry")) {
       message.getOptionsBuilder().setMapEntry(true);
     }
-    // Records name their type by its position among these, so the entries of maps come later.
+    // Records identify their type by its index among the nested types, so synthetic map entry types
+    // are added afterwards.
     for (var type : tree.getNestedTypes()) {
       if (type instanceof MessageElement nested) {
         message.addNestedType(message(nested));

@@ -14,8 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Writes a message as JSON. Unlike Protobuf's own mapping, it keeps the names of the schema, writes
- * every field, and writes 64-bit numbers and decimals as numbers.
+ * Writes a message as JSON. Unlike Protobuf's own mapping, it keeps the schema's field names,
+ * writes every field, and writes 64-bit numbers and decimals as numbers.
  */
 record ProtobufPrinter(JsonGenerator json) {
 
@@ -124,7 +124,7 @@ record ProtobufPrinter(JsonGenerator json) {
     }
   }
 
-  /** Of entries with the same key, the last one counts. */
+  /** Writes a map. If keys are duplicated, the last entry wins. */
   private void map(List<?> entries, FieldDescriptor field) throws IOException {
     var keyField = field.getMessageType().findFieldByNumber(1);
     var valueField = field.getMessageType().findFieldByNumber(2);

@@ -22,7 +22,10 @@ record TimeType(Kind kind, long perSecond) {
   /** What the number counts. */
   enum Kind {
     DATE,
-    /** Since midnight. MySQL's times and Debezium's durations can be negative or exceed a day. */
+    /**
+     * The time since midnight. MySQL's times and Debezium's durations can be negative or exceed a
+     * day.
+     */
     TIME,
     INSTANT,
     LOCAL_TIMESTAMP
@@ -32,7 +35,10 @@ record TimeType(Kind kind, long perSecond) {
   private static final long MICROS = 1_000_000;
   private static final long NANOS = 1_000_000_000;
 
-  /** Debezium sends these numbers for PostgreSQL's infinite timestamps. They count in each unit. */
+  /**
+   * Debezium sends these numbers for PostgreSQL's infinite timestamps. They are recognized in every
+   * time unit.
+   */
   private static final long INFINITY = 9_223_372_036_825_200_000L;
 
   private static final long NEGATIVE_INFINITY = -9_223_372_036_832_400_000L;
@@ -41,7 +47,7 @@ record TimeType(Kind kind, long perSecond) {
       Pattern.compile("(-?)(\\d{1,13}):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d{1,9})?))?");
   private static final Pattern DATE_TEXT = Pattern.compile("\\+?(\\d{4,9})(-.*?)( BC)?");
 
-  /** By Avro's logical type, or by the name of the type in Kafka Connect. */
+  /** The types by Avro logical type name or Kafka Connect type name. */
   private static final Map<String, TimeType> BY_NAME =
       Map.ofEntries(
           named("date", Kind.DATE, 1),
@@ -75,7 +81,7 @@ record TimeType(Kind kind, long perSecond) {
     return BY_NAME.get(name);
   }
 
-  /** Throws a {@link DateTimeException} if no calendar has the day. */
+  /** Formats a number as text. Throws {@link DateTimeException} if the date is out of range. */
   String format(long number) {
     if (kind == Kind.DATE) {
       return date(LocalDate.ofEpochDay(number));
@@ -196,7 +202,7 @@ record TimeType(Kind kind, long perSecond) {
     return pad(iso, Math.abs(year), 4).append(parts.group(2)).toString();
   }
 
-  /** For messages. */
+  /** An example value for error messages. */
   String example() {
     return format(kind == Kind.TIME ? 45_000 * perSecond : 0);
   }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Collects the references and rules of one schema, as Confluent's client does. */
 final class ReferenceResolver {
 
-  /** For each answer, and for a schema together with its references. */
+  /** The size limit for each registry response, and for a schema together with its references. */
   static final int MAX_SCHEMA_BYTES = 2 << 20;
 
   private static final int MAX_REFERENCES = 200;
@@ -32,7 +32,7 @@ final class ReferenceResolver {
   private int count;
   private int length;
 
-  /** The registry's answers for versions of subjects. */
+  /** Fetches a version of a subject from the registry. */
   @FunctionalInterface
   interface Versions {
     JsonNode get(String subject, String version) throws RegistryException, InterruptedException;
@@ -46,7 +46,8 @@ final class ReferenceResolver {
 
   SchemaSource resolve(JsonNode answer) throws RegistryException, InterruptedException {
     var type = answer.path("schemaType").asText(SchemaSource.AVRO);
-    // Stages with the first mapping already get the fields of a newer file that is named later.
+    // For Protobuf with mapping v1, a later reference to a newer version of a file wins, because
+    // existing stages already receive its fields.
     takesNewest = mapping == Mapping.V1 && SchemaSource.PROTOBUF.equals(type);
     visit(answer);
     return new SchemaSource(
@@ -57,7 +58,10 @@ final class ReferenceResolver {
         List.copyOf(rules));
   }
 
-  /** Of several references with one name, the first one counts. */
+  /**
+   * Collects a schema's rules and references. If references share a name, the first wins, unless
+   * {@link #takesNewest} is set.
+   */
   private void visit(JsonNode schema) throws RegistryException, InterruptedException {
     length += schema.get("schema").textValue().length();
     if (count++ > MAX_REFERENCES || length > MAX_SCHEMA_BYTES) {

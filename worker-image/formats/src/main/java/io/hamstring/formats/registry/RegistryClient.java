@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.Base64;
 import javax.net.ssl.SSLException;
 
-/** Reads schemas through the API of Confluent's Schema Registry, and changes none. Thread-safe. */
+/** A read-only client for the API of Confluent's Schema Registry. Thread-safe. */
 public final class RegistryClient {
 
   private static final int NO_SUCH_SUBJECT = 40401;
@@ -39,7 +39,7 @@ public final class RegistryClient {
   private final String url;
   private final HttpClient http;
 
-  /** The source of the files that the settings name. */
+  /** Reads the Secret files that the settings refer to. */
   @FunctionalInterface
   public interface Secrets {
 
@@ -72,7 +72,7 @@ public final class RegistryClient {
     http = builder.build();
   }
 
-  /** The beginning of a sentence about the registry. */
+  /** Describes the registry, for use as the subject of a message. */
   public String name() {
     return "the schema registry at " + url;
   }
@@ -82,22 +82,23 @@ public final class RegistryClient {
   }
 
   /**
-   * The schema that a record names.
+   * Fetches the schema with the ID found in a record.
    *
-   * @param subject tells a registry with contexts which one is meant; may be null
+   * @param subject selects the context in a registry that has several; may be null
    */
   public SchemaSource byId(int id, String subject) throws RegistryException, InterruptedException {
     var path = "/schemas/ids/" + id;
     var what = "schema with the ID " + id;
     var answer = send(subject == null ? path : path + "?subject=" + encoded(subject), what);
-    // Subjects can be named after records, and a key that a stage has passed on has none.
+    // Retry without the subject, which does not exist if subjects are named after record types or a
+    // stage forwarded the key.
     if (subject != null && (answer.status() == 403 || answer.status() == 404)) {
       answer = send(path, what);
     }
     return source(id, schemaIn(answer, what));
   }
 
-  /** A schema by its number in a subject, or by {@code latest}. */
+  /** Fetches a subject's schema by version number or {@code latest}. */
   public SchemaSource byVersion(String subject, String version)
       throws RegistryException, InterruptedException {
     var answer = version(subject, version);
@@ -109,7 +110,7 @@ public final class RegistryClient {
 
   private JsonNode version(String subject, String version)
       throws RegistryException, InterruptedException {
-    // A version that was deleted softly is still valid for the schemas and stages that name it.
+    // A soft-deleted version is still valid for the schemas and stages that refer to it.
     var path =
         "/subjects/%s/versions/%s%s"
             .formatted(encoded(subject), version, "latest".equals(version) ? "" : "?deleted=true");
@@ -155,7 +156,10 @@ public final class RegistryClient {
     throw refused(answer.response);
   }
 
-  /** A registry says what it lacks by a code in its answer. A wrong path has none, or only 404. */
+  /**
+   * The remedy for a 404 response. A registry's error code says what is missing; a wrong URL path
+   * yields no code, or just 404.
+   */
   private static String remedyOf(int errorCode) {
     return switch (errorCode) {
       case 0, 404 ->
@@ -168,7 +172,7 @@ public final class RegistryClient {
     };
   }
 
-  /** The Secret is read for each request, so a new password needs no restart. */
+  /** Builds a request. The Secret is read each time, so a password change requires no restart. */
   private HttpRequest request(String path) throws RegistryException {
     var request =
         HttpRequest.newBuilder(URI.create(url + path))

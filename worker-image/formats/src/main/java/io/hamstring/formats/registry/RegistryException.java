@@ -2,7 +2,9 @@ package io.hamstring.formats.registry;
 
 import java.time.Duration;
 
-/** A schema cannot be had now. The message has the cause and the remedy. */
+/**
+ * Signals that a schema is currently unavailable. The message contains the cause and the remedy.
+ */
 public final class RegistryException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -17,7 +19,7 @@ public final class RegistryException extends Exception {
     this.pause = pause.compareTo(SHORTEST_PAUSE) > 0 ? pause : SHORTEST_PAUSE;
   }
 
-  /** The registry gives no usable answer, whichever schema is asked for. */
+  /** Creates the exception for a registry that gives no usable response for any schema. */
   public static RegistryException outage(String message) {
     return outage(message, Duration.ZERO);
   }
@@ -26,7 +28,9 @@ public final class RegistryException extends Exception {
     return new RegistryException(message, true, pause);
   }
 
-  /** The registry works, but this schema is unknown or cannot be used. */
+  /**
+   * Creates the exception for a schema that is unknown or unusable, although the registry works.
+   */
   public static RegistryException ofSchema(String message) {
     return new RegistryException(message, false, Duration.ZERO);
   }
@@ -35,7 +39,7 @@ public final class RegistryException extends Exception {
     return isOutage;
   }
 
-  /** How long the same request should not be repeated. */
+  /** How long to wait before retrying the request. */
   public Duration pause() {
     return pause;
   }

@@ -56,7 +56,10 @@ final class IsolatedLibraries extends ClassLoader {
     }
   }
 
-  /** Only the folder counts, because Avro would also load the services of a stage's own Avro. */
+  /**
+   * Looks only in the isolated directory, because Avro would otherwise also load the services of a
+   * stage's own Avro version.
+   */
   @Override
   public URL getResource(String name) {
     return getParent().getResource(FOLDER + name);

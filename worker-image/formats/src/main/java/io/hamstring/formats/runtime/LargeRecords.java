@@ -7,18 +7,22 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets large records take turns. The worker's memory budget only knows their encoded size, but
- * their JSON can be far larger, and a stage copies it several times. Thread-safe.
+ * Limits how many large records are converted and processed concurrently. The worker's memory
+ * budget counts only their encoded size, but their JSON can be far larger, and a stage copies it
+ * several times. Thread-safe.
  */
 public final class LargeRecords {
 
-  /** More JSON than this is large. */
+  /** A record with more bytes of JSON than this counts as large. */
   public static final int JSON_BYTES = 1 << 20;
 
-  /** A tree needs up to a hundred times the bytes that it is made of. */
+  /**
+   * Larger conversions require a permit, because a parsed tree can use up to a hundred times the
+   * size of its input.
+   */
   private static final int CONVERTED_BYTES = 64 << 10;
 
-  /** A default pod has room for one record at the limit. */
+  /** The heap required per maximum-size record. A default pod has room for one. */
   private static final long HEAP_PER_RECORD = 200L << 20;
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -27,11 +31,11 @@ public final class LargeRecords {
   private final Semaphore jsonBytes;
   private final Semaphore conversions;
 
-  /** A share of the memory. */
+  /** A permit to use memory for a large record, released by {@link #end}. */
   @FunctionalInterface
   public interface Turn {
 
-    /** That of a small record, which never waits. */
+    /** The permit for a small record, which never has to wait. */
     Turn FREE = () -> {};
 
     void end();
@@ -47,7 +51,7 @@ public final class LargeRecords {
     conversions = new Semaphore(records, true);
   }
 
-  /** Waits until these bytes may be converted. A conversion must wait for nothing else. */
+  /** Waits for a permit to convert this many bytes. The holder must not wait for anything else. */
   public Turn toConvert(int bytes) throws InterruptedException {
     if (bytes <= CONVERTED_BYTES) {
       return Turn.FREE;
@@ -56,7 +60,10 @@ public final class LargeRecords {
     return conversions::release;
   }
 
-  /** Waits until the stage may get this much JSON. Another call may hang, so the wait is short. */
+  /**
+   * Waits for a permit to pass this much JSON to the stage. The wait is short, because another call
+   * may hang.
+   */
   public Turn toProcess(int bytes) throws InterruptedException, ProcessorUnavailableException {
     int share = Math.min(bytes, capacity);
     if (!jsonBytes.tryAcquire(share, PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {

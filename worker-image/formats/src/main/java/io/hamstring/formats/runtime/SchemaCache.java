@@ -29,7 +29,10 @@ public final class SchemaCache implements AutoCloseable {
 
   private static final int MAX_SCHEMAS = 1000;
 
-  /** Characters of text. A parsed schema needs about ten times as many bytes. */
+  /**
+   * The cache limit, in characters of schema text. A parsed schema uses about ten times as many
+   * bytes.
+   */
   private static final int MAX_LENGTH = 4 << 20;
 
   private static final int THREADS = 4;
@@ -41,13 +44,13 @@ public final class SchemaCache implements AutoCloseable {
           THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), SchemaCache::thread);
   private final Map<Id, Load> byId = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** The schemas of outputs. They stay, so that an outage never stops writing. */
+  /** The output schemas. They are never evicted, so that a registry outage never stops writing. */
   private final Map<Version, Load> byVersion = new HashMap<>();
 
   /** A schema that is ready for use. */
   public record Parsed(int id, String type, Codec codec, Mapping mapping, List<String> rules) {
 
-    /** The type of its rule that encrypts fields or the whole content, if it has one. */
+    /** The type of the schema's rule that encrypts fields or the whole payload, if any. */
     public Optional<String> encryption() {
       return rules.isEmpty()
           ? Optional.empty()
@@ -55,7 +58,9 @@ public final class SchemaCache implements AutoCloseable {
     }
   }
 
-  /** Each context of a registry has its own numbers, and the subject selects the context. */
+  /**
+   * A cache key. Each registry context has its own schema IDs, and the subject selects the context.
+   */
   private record Id(int number, String subject) {}
 
   private record Version(String subject, String number) {}
@@ -96,17 +101,20 @@ public final class SchemaCache implements AutoCloseable {
     return thread;
   }
 
-  /** A schema of the registry's default context. */
+  /** The schema with this ID in the registry's default context. */
   public Parsed byId(int id) throws RegistryException, InterruptedException {
     return byId(id, null);
   }
 
-  /** The schema that a record of this subject names. */
+  /** The schema with this ID in the subject's context. */
   public Parsed byId(int id, String subject) throws RegistryException, InterruptedException {
     return await(load(byId, new Id(id, subject), () -> client.byId(id, subject)));
   }
 
-  /** A schema by its number in a subject, or by {@code latest}. The first answer holds for good. */
+  /**
+   * A subject's schema by version number or {@code latest}. The first successful response is cached
+   * permanently.
+   */
   public Parsed byVersion(String subject, String number)
       throws RegistryException, InterruptedException {
     return await(load(subject, number));
@@ -142,7 +150,7 @@ public final class SchemaCache implements AutoCloseable {
     } catch (RegistryException failure) {
       load.fail(failure);
     } catch (InterruptedException | RuntimeException | Error failure) {
-      // Only a load that has failed is repeated.
+      // Fail the load for any other error too, because only failed loads are retried.
       load.fail(RegistryException.outage(client.name() + " cannot be used: " + failure));
     }
     evict();
@@ -163,7 +171,7 @@ public final class SchemaCache implements AutoCloseable {
     }
   }
 
-  /** Removes the schemas that were not used for the longest time. */
+  /** Evicts the least recently used schemas while the cache exceeds its limits. */
   private synchronized void evict() {
     long length = byId.values().stream().mapToLong(load -> load.length).sum();
     var oldestFirst = byId.values().iterator();

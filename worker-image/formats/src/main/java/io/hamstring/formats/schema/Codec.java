@@ -6,13 +6,16 @@ import java.util.Optional;
 /** Converts between JSON and the binary form of one schema. Thread-safe. */
 public interface Codec {
 
-  /** The most bytes of JSON that one key or value may become. */
+  /** The maximum JSON size of one key or value, in bytes. */
   int MAX_JSON_BYTES = 8 << 20;
 
-  /** The deepest nesting of objects and arrays. */
+  /** The maximum nesting depth of objects and arrays. */
   int MAX_DEPTH = 100;
 
-  /** The most digits of a decimal number, which is also what JSON parsers accept by default. */
+  /**
+   * The maximum number of digits in a decimal number, which is also the default limit of JSON
+   * parsers.
+   */
   int MAX_DIGITS = 1000;
 
   /** A {@link #faultOfFirstMapping} that all formats can have. */
@@ -21,12 +24,18 @@ public interface Codec {
   /** Returns the JSON of the bytes from {@code offset} to the end. */
   Decoded toJson(byte[] bytes, int offset) throws MismatchException;
 
-  /** Prepares bytes that {@link #toJson} has accepted for the outputs that are made of them. */
+  /**
+   * Wraps input bytes that {@link #toJson} has accepted, so that outputs derived from them can keep
+   * their union branches.
+   */
   default Original original(byte[] bytes, int offset) {
     return Original.NONE;
   }
 
-  /** Returns the bytes that follow the schema's ID. Unchanged values keep their original types. */
+  /**
+   * Encodes JSON as the bytes that follow the schema ID. Unchanged values keep their original
+   * types.
+   */
   byte[] fromJson(byte[] json, Original original) throws MismatchException;
 
   /** The codec for keys with this schema. */
@@ -34,10 +43,13 @@ public interface Codec {
     return this;
   }
 
-  /** Whether a key is its bare text, without the quotes of JSON. */
+  /** Whether keys are passed as plain text, without JSON quotes. */
   boolean hasTextKeys();
 
-  /** What the first mapping gets wrong with this schema, as the rest of a sentence about it. */
+  /**
+   * What mapping v1 gets wrong for this schema, phrased to complete a sentence that begins with
+   * "this schema".
+   */
   Optional<String> faultOfFirstMapping(boolean isKey);
 
   /** Creates codecs. */

@@ -1,8 +1,8 @@
 package io.hamstring.formats.schema;
 
 /**
- * What a stage gets for a key or a value.
+ * A decoded key or value, as passed to the stage.
  *
- * @param typeName null if its type has no name
+ * @param typeName null if the type has no name
  */
 public record Decoded(byte[] content, String typeName) {}

@@ -5,7 +5,7 @@ public final class MismatchException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** It has no stack trace, because a topic can be full of such records. */
+  /** Creates the exception without a stack trace, because a topic can be full of such records. */
   public MismatchException(String message) {
     super(message, null, false, false);
   }

@@ -5,6 +5,6 @@ package io.hamstring.formats.schema;
  */
 public interface Original {
 
-  /** Nothing is known. */
+  /** For an input whose union branches are unknown. */
   Original NONE = new Original() {};
 }

@@ -6,8 +6,8 @@ import java.util.List;
  * A schema as the registry has it.
  *
  * @param type the registry's name of the format: AVRO, PROTOBUF or JSON
- * @param references all schemas that it needs, each after those that it needs itself
- * @param rules the types of the enabled rules of its data contract, and of those of its references
+ * @param references all directly and indirectly referenced schemas, in dependency order
+ * @param rules the types of the enabled data contract rules of the schema and its references
  */
 public record SchemaSource(
     int id, String type, String text, List<Reference> references, List<String> rules) {
@@ -22,13 +22,13 @@ public record SchemaSource(
   }
 
   /**
-   * Another schema.
+   * A referenced schema.
    *
    * @param name the type, import or URL by which a schema refers to it
    */
   public record Reference(String name, String text) {}
 
-  /** The number of characters in all texts. */
+  /** The total number of characters in the schema and its references. */
   public int length() {
     return text.length() + references.stream().mapToInt(other -> other.text.length()).sum();
   }
