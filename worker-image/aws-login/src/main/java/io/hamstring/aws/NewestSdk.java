@@ -9,8 +9,8 @@ import java.util.ArrayDeque;
 import software.amazon.awssdk.core.util.VersionInfo;
 
 /**
- * Finds the newer one of two AWS SDKs: the stage's, which is first on the class path, and ours. The
- * modules of an SDK work with a newer core, but not with an older one.
+ * Selects the newer of two AWS SDKs: the stage's, which is first on the class path, and the
+ * worker's. The modules of an SDK work with a newer core, but not with an older one.
  */
 final class NewestSdk {
 
@@ -18,7 +18,7 @@ final class NewestSdk {
 
   private NewestSdk() {}
 
-  /** Creates an instance of a copy of this class that sees the newer SDK. */
+  /** Instantiates {@code type} in a class loader that sees the newer SDK. */
   static Object newInstance(Class<?> type) {
     try {
       var loader = stageHasAnOlderSdk() ? reversedClassPath() : APPLICATION;
@@ -29,7 +29,8 @@ final class NewestSdk {
   }
 
   private static boolean stageHasAnOlderSdk() throws ReflectiveOperationException {
-    // The compiler copies the constant from our SDK, and reflection reads it from the first one.
+    // The compiler inlines the constant from the worker's SDK, whereas reflection reads it from the
+    // first SDK on the class path.
     var ours = Version.parse(VersionInfo.SDK_VERSION);
     var first = Version.parse((String) VersionInfo.class.getField("SDK_VERSION").get(null));
     return first.compareTo(ours) < 0;
@@ -43,7 +44,7 @@ final class NewestSdk {
     return new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
       @Override
       protected Class<?> findClass(String name) throws ClassNotFoundException {
-        // Both SDKs write to the worker's log.
+        // Share SLF4J, so that both SDKs write to the worker's log.
         return name.startsWith("org.slf4j.") ? APPLICATION.loadClass(name) : super.findClass(name);
       }
     };

@@ -27,7 +27,7 @@ public final class PodCredentialsHandler extends IAMClientCallbackHandler {
   @Override
   public void configure(
       Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> login) {
-    // Only the environment chooses the identity.
+    // The JAAS options are ignored, because only the pod's environment determines the identity.
   }
 
   @Override
@@ -39,7 +39,8 @@ public final class PodCredentialsHandler extends IAMClientCallbackHandler {
               ? AwsBasicCredentials.create(keys.get(0), keys.get(1))
               : AwsSessionCredentials.create(keys.get(0), keys.get(1), keys.get(2)));
     } catch (RuntimeException missing) {
-      // The reason names each source that was tried, which is too long for a condition.
+      // Only log the details, which list every credential source tried and are too long for a
+      // status condition.
       LOG.warn("cannot get AWS credentials: {}", missing.getMessage());
       throw new SaslException(
           "there are no AWS credentials; give the pod's ServiceAccount an IAM role");

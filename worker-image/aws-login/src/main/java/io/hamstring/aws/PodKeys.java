@@ -7,15 +7,17 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 
 /**
- * Fetches the pod's access key, its secret and, for a role, the session token. It returns only
- * types of the JDK, because {@link NewestSdk} may give it another class loader than its caller has.
+ * Fetches the pod's access key ID, secret key and, for a role, session token. Returns only JDK
+ * types, because {@link NewestSdk} may load this class with a different class loader than its
+ * caller's.
  */
 public final class PodKeys implements Supplier<List<String>> {
 
   private final AwsCredentialsProvider provider =
       DefaultCredentialsProvider.builder()
           .asyncCredentialUpdateEnabled(true)
-          // Otherwise one failure of the token service leaves the process with its node's role.
+          // Otherwise a single failure of the token service would switch the process to its node's
+          // role permanently.
           .reuseLastProviderEnabled(false)
           .build();
 

@@ -1,2 +1,5 @@
-/** The login to Amazon MSK. Kafka loads it by name, so other logins load nothing of AWS's SDK. */
+/**
+ * IAM authentication for Amazon MSK. Kafka loads it by name, so other mechanisms load no AWS SDK
+ * classes.
+ */
 package io.hamstring.aws;

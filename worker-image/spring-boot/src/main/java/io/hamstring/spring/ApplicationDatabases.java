@@ -23,17 +23,18 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The data sources of the running applications, and their transaction managers. A sink has only its
- * data source, and need not come from {@link ProcessorBuilders}, so it looks them up here.
+ * The data sources of the running applications, and their transaction managers. A sink knows only
+ * its data source and may not have been created through {@link ProcessorBuilders}, so it looks up
+ * its transaction manager here.
  */
 final class ApplicationDatabases implements SmartInitializingSingleton, DisposableBean {
 
-  /** The latest comes first. There are several in tests. */
+  /** The running applications, most recent first. There can be several in tests. */
   private static final List<ApplicationDatabases> RUNNING = new CopyOnWriteArrayList<>();
 
   private final ListableBeanFactory beans;
 
-  /** An application without a sink keeps its lazy beans lazy. */
+  /** Resolved lazily, so that an application without a sink does not initialize its lazy beans. */
   private final Supplier<Map<DataSource, PlatformTransactionManager>> managers =
       SingletonSupplier.of(this::findManagers);
 
@@ -48,13 +49,16 @@ final class ApplicationDatabases implements SmartInitializingSingleton, Disposab
         .findFirst();
   }
 
-  /** Whether the application's code uses only other data sources than this one. */
+  /** Whether the application has data sources, and this one is not among those it uses. */
   static boolean usesOnlyOthersThan(DataSource dataSource) {
     var used = RUNNING.stream().flatMap(application -> application.used().stream()).toList();
     return !used.isEmpty() && !used.contains(dataSource);
   }
 
-  /** Spring binds connections to the target of this proxy. */
+  /**
+   * Unwraps a {@link TransactionAwareDataSourceProxy}, because Spring binds connections to its
+   * target.
+   */
   static DataSource targetOf(DataSource dataSource) {
     return dataSource instanceof TransactionAwareDataSourceProxy proxy
         ? proxy.getTargetDataSource()
@@ -69,7 +73,10 @@ final class ApplicationDatabases implements SmartInitializingSingleton, Disposab
         : used;
   }
 
-  /** JPA's manager wins, because JDBC can join it but not the reverse. Then the primary one. */
+  /**
+   * Chooses a manager per data source. A JPA manager is preferred, because JDBC can join its
+   * transactions but not the reverse. After that, the primary manager is preferred.
+   */
   private Map<DataSource, PlatformTransactionManager> findManagers() {
     var primary = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
     var candidates = new ArrayList<>(all(PlatformTransactionManager.class));

@@ -4,7 +4,9 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Refuses a Spring Boot in which the auto-configuration would miss a class or a method. */
+/**
+ * Rejects Spring Boot versions that lack a class or method that the auto-configuration requires.
+ */
 final class BootVersionCheck
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -22,7 +24,10 @@ final class BootVersionCheck
     }
   }
 
-  /** Boot 4.4 removes this method, and its successor is new in 4.2. */
+  /**
+   * Checks for {@code buildConsumerProperties}, which Boot 4.4 removes. Its successor exists only
+   * since 4.2.
+   */
   static void requireConsumerProperties(Class<?> kafkaProperties) {
     try {
       kafkaProperties.getMethod("buildConsumerProperties");

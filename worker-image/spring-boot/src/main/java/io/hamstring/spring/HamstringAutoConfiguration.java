@@ -75,13 +75,16 @@ public final class HamstringAutoConfiguration {
     };
   }
 
-  /** No other bean asks for a processor, so a lazy one would never start. */
+  /**
+   * Excludes processors from lazy initialization. No other bean depends on them, so they would
+   * never start.
+   */
   @Bean
   static LazyInitializationExcludeFilter hamstringEagerProcessors() {
     return LazyInitializationExcludeFilter.forBeanTypes(ExactlyOnceProcessor.class);
   }
 
-  /** Keeps the types of tracing, which an application may lack, out of the outer class. */
+  /** Keeps the tracing types, which an application may lack, out of the outer class. */
   interface RecordObservers {
     RecordObserver forGroup(String group);
   }

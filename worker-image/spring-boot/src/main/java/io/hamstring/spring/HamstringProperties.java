@@ -8,7 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The starter's properties.
  *
  * @param autoStartup whether processors start when the application is ready
- * @param continueFromDatabase the groups that go back to where their database is, at this start
+ * @param continueFromDatabase the groups whose offsets are moved back to those stored in their
+ *     database at this startup
  */
 @ConfigurationProperties("hamstring")
 record HamstringProperties(

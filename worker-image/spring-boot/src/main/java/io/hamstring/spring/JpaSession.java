@@ -4,14 +4,14 @@ import java.util.Optional;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.util.ReflectionUtils;
 
-/** The session of JPA in a sink's transaction. Only an application with JPA can load this class. */
+/** The JPA session in a sink's transaction. Only an application with JPA can load this class. */
 final class JpaSession {
 
   private JpaSession() {}
 
   /**
-   * Detaches all entities, unless Hibernate needs them at the commit: it would silently drop the
-   * optimistic lock of a detached one.
+   * Detaches all entities, unless Hibernate needs them at commit, where it would silently skip the
+   * optimistic lock check of a detached entity.
    *
    * @param holder an {@link EntityManagerHolder}
    */
@@ -25,7 +25,7 @@ final class JpaSession {
     }
   }
 
-  /** Empty with another provider than Hibernate. */
+  /** Calls a Hibernate method by reflection; empty with any other JPA provider. */
   private static Optional<Object> call(Object target, String name) {
     return Optional.ofNullable(ReflectionUtils.findMethod(target.getClass(), name))
         .map(method -> ReflectionUtils.invokeMethod(method, target));

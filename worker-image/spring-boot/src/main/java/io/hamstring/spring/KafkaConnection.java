@@ -29,7 +29,10 @@ final class KafkaConnection implements AutoCloseable {
   private final Map<String, String> clientProperties = new HashMap<>();
   private final List<String> servers;
 
-  /** The details are null if the application has excluded Boot's configuration for Kafka. */
+  /**
+   * Reads the connection settings. {@code details} is null if the application has excluded Boot's
+   * Kafka auto-configuration.
+   */
   @SuppressWarnings("removal") // Boot 4.2 deprecates buildConsumerProperties, but still has it.
   KafkaConnection(KafkaProperties properties, KafkaConnectionDetails details) {
     BootVersionCheck.requireConsumerProperties(KafkaProperties.class);
@@ -78,7 +81,10 @@ final class KafkaConnection implements AutoCloseable {
     }
   }
 
-  /** Names that the client does not know belong to plug-ins, such as those for a login. */
+  /**
+   * Whether a property configures the connection. Names unknown to the client count, because they
+   * belong to plug-ins such as login handlers.
+   */
   private static boolean isForConnection(String name) {
     return CONNECTION_PREFIXES.stream().anyMatch(name::startsWith)
         || !ConsumerConfig.configNames().contains(name);

@@ -7,7 +7,8 @@ import org.springframework.boot.ssl.SslBundle;
 
 /**
  * Internal: gives Kafka's clients an SSL bundle. Boot passes the bundle as an object among the
- * client properties, but those of the library are text, so they name it by an ID.
+ * client properties, but the library's properties are strings, so they refer to the bundle by an
+ * ID.
  */
 public final class NamedBundleEngineFactory extends SslBundleSslEngineFactory {
 

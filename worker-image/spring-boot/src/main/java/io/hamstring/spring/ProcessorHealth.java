@@ -13,10 +13,16 @@ import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
-/** Actuator's entry for each processor. It reads the latest report, and asks no broker. */
+/**
+ * Provides an Actuator health entry per processor, based on the latest report and without
+ * contacting a broker.
+ */
 final class ProcessorHealth implements CompositeHealthContributor {
 
-  /** Actuator leaves this status out of the sum, because a restart does not end a wait. */
+  /**
+   * A custom status, which Actuator ignores in the aggregate health, because a restart would not
+   * unblock the processor.
+   */
   static final Status WAITING = new Status("WAITING");
 
   private final ProcessorLifecycle lifecycle;
@@ -64,7 +70,7 @@ final class ProcessorHealth implements CompositeHealthContributor {
           "if this is the right database, and its failover or restore is complete, restart all instances once with hamstring.continue-from-database="
               + report.stage());
     }
-    // A long call need not be a fault, so it changes no status.
+    // A long call is not necessarily a fault, so it does not affect the status.
     report
         .diagnostics()
         .problem(WorkerProblem.Kind.LONG_CALL)

@@ -19,9 +19,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
 /**
- * Starts the processors when the application is ready, and lets them follow a pause, stop or start
- * of its context. It closes them side by side in the first phase of the shutdown, while the beans
- * that they use still work.
+ * Starts the processors when the application is ready, and stops and restarts them when its context
+ * is paused, stopped or started. At shutdown, they are closed concurrently in the first phase,
+ * while the beans that they use still work.
  */
 final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartApplicationListener {
 
@@ -32,7 +32,7 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
   private final Duration timeout;
   private final List<ExactlyOnceProcessor> processors = new CopyOnWriteArrayList<>();
 
-  /** Those that start as soon as the application is ready and its context runs. */
+  /** The processors to start as soon as the application is ready and its context is running. */
   private final Queue<ExactlyOnceProcessor> due = new ConcurrentLinkedQueue<>();
 
   private volatile boolean isReady;
@@ -45,12 +45,15 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     this.timeout = timeout;
   }
 
-  /** How long running calls may take at a stop. The rest of the time is for leaving the group. */
+  /**
+   * How long running calls can take during a stop. The rest of the timeout is reserved for leaving
+   * the group.
+   */
   Duration timeForCalls() {
     return timeout.minus(timeout.dividedBy(6));
   }
 
-  /** A processor takes the place of those of its group that have ended. */
+  /** Registers a processor, replacing any failed or closed processors of the same group. */
   void add(ExactlyOnceProcessor processor) {
     processors.removeIf(
         earlier ->
@@ -65,7 +68,9 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     }
   }
 
-  /** The processors that are not closed, by group. A group's second one has the suffix "-2". */
+  /**
+   * The processors that are not closed, by group. A group's second processor has the suffix "-2".
+   */
   Map<String, ExactlyOnceProcessor> byName() {
     var named = new LinkedHashMap<String, ExactlyOnceProcessor>();
     for (var processor : processors) {
@@ -105,7 +110,7 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     return type == ApplicationReadyEvent.class || type == ContextClosedEvent.class;
   }
 
-  /** The events of a child context arrive here too. */
+  /** Handles the ready and closed events of this context, ignoring those of child contexts. */
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (event instanceof ApplicationReadyEvent ready && ready.getApplicationContext() == context) {
@@ -114,7 +119,7 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
       startDue();
     } else if (event.getSource() == context) {
       isClosing = true;
-      // Spring stops only what runs.
+      // Close the processors here, because Spring does not call stop() on a stopped lifecycle.
       if (isStopped) {
         stop();
       }
@@ -180,7 +185,7 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     return !isStopped;
   }
 
-  /** After a failed start, Spring only destroys its beans. */
+  /** Closes the processors. After a failed startup, Spring destroys beans without stopping them. */
   @Override
   public void destroy() {
     isClosing = true;

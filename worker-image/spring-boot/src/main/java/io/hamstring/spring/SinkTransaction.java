@@ -29,7 +29,10 @@ final class SinkTransaction implements OpenTransaction {
 
   private static final String JPA_HOLDER = "org.springframework.orm.jpa.EntityManagerHolder";
 
-  /** Errors of deferred constraints and triggers, and conflicts; without "completion unknown". */
+  /**
+   * The SQLSTATEs that prove that a commit failed: deferred constraint and trigger errors, and
+   * conflicts. Excludes 40003, "statement completion unknown".
+   */
   private static final String REFUSED_COMMITS = "(?!40003)(2[1-7]|4[0245]|55|P0)...";
 
   private final PlatformTransactionManager manager;
@@ -73,8 +76,8 @@ final class SinkTransaction implements OpenTransaction {
     int records = write(writer);
     if (!isRollbackOnly()) {
       TransactionSynchronizationUtils.triggerBeforeCommit(false);
-      // An entity manager accepts changes in any of Spring's transactions, but would not write
-      // them.
+      // An entity manager opened by the writer accepts changes in any Spring transaction, but would
+      // never write them.
       if (entityManagers().size() > joined.size()) {
         throw foreignJpa(null);
       }
@@ -85,7 +88,10 @@ final class SinkTransaction implements OpenTransaction {
     return records;
   }
 
-  /** A query or a template changes rows behind the session, so its entities may be stale. */
+  /**
+   * Flushes and clears the JPA session, because a query or a template can change rows without its
+   * knowledge and leave its entities stale.
+   */
   @Override
   public void betweenRecords() {
     if (!joined.isEmpty() && !(manager instanceof DataSourceTransactionManager)) {
@@ -101,7 +107,10 @@ final class SinkTransaction implements OpenTransaction {
     mayBeCommitted = true;
   }
 
-  /** Where the application is set up wrongly, the partition waits and no record is blamed. */
+  /**
+   * Runs the writer. A transaction misconfiguration in the application blocks the partition instead
+   * of failing a record.
+   */
   private static int write(Callable<Integer> writer) throws Exception {
     try {
       return writer.call();
@@ -145,7 +154,10 @@ final class SinkTransaction implements OpenTransaction {
     }
   }
 
-  /** Spring reports a rollback after most failed commits, also if only the response was lost. */
+  /**
+   * Whether a commit failure proves a rollback. Spring's own status is unreliable, because it
+   * reports a rollback after most failed commits, even if only the response was lost.
+   */
   private static boolean provesRollback(RuntimeException failure) {
     return failure instanceof OptimisticLockingFailureException
         || failure instanceof UnexpectedRollbackException
@@ -169,7 +181,10 @@ final class SinkTransaction implements OpenTransaction {
     listeners.afterRelease(!mayBeCommitted);
   }
 
-  /** Spring switches auto-commit on even after a failed rollback, which would commit the offset. */
+  /**
+   * Closes the connection if it cannot roll back. Spring enables auto-commit even after a failed
+   * rollback, which would commit the offset.
+   */
   private void rollBackOrClose() {
     try {
       connection.rollback();

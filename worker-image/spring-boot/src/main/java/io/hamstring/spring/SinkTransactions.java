@@ -19,12 +19,18 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Begins the transactions of one sink with Spring, and warns once of what will not join them. */
+/**
+ * Begins the transactions of one sink with Spring, and warns once about setups that are unsafe with
+ * them.
+ */
 final class SinkTransactions implements TransactionProvider.Source {
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
 
-  /** A path of properties, because an application need not have Hibernate. */
+  /**
+   * The property path to Hibernate's tenant resolver. It is read by name, because the application
+   * may not have Hibernate.
+   */
   private static final String TENANT_RESOLVER =
       "entityManagerFactory.nativeEntityManagerFactory.currentTenantIdentifierResolver";
 
@@ -58,7 +64,10 @@ final class SinkTransactions implements TransactionProvider.Source {
         .orElseThrow();
   }
 
-  /** Empty if the manager does not share its connection, as with some JPA providers. */
+  /**
+   * Begins a transaction. Empty if the manager does not expose its connection, as with some JPA
+   * providers.
+   */
   private Optional<OpenTransaction> beginWith(PlatformTransactionManager manager) {
     var status = manager.getTransaction(definition);
     OpenTransaction transaction = null;

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one observation of each record. Its span continues the trace of the input, and is the
- * parent in the outputs. The keys are OpenTelemetry's for messaging.
+ * Creates one observation per record. Its span continues the input's trace, and is propagated to
+ * the outputs as their parent. The keys follow OpenTelemetry's messaging conventions.
  */
 record TracingObserver(
     String group, ObservationRegistry registry, Tracer tracer, Propagator propagator)
@@ -41,7 +41,10 @@ record TracingObserver(
         .observeChecked(() -> run(record, call));
   }
 
-  /** The worker reports the failure later and on another thread, where the trace is unknown. */
+  /**
+   * Runs the call, and logs a failure with its trace ID. The worker reports the failure later on
+   * another thread, where the trace is unknown.
+   */
   private void run(InputRecord record, Call call) throws Exception {
     try {
       call.run(traceHeaders());

@@ -10,11 +10,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * Takes over the synchronizations of a sink's transaction shortly before its end. So the sink can
- * check the transaction after them, and one that fails after the commit affects no other.
+ * Takes over the Spring synchronizations of a sink's transaction shortly before it ends. This lets
+ * the sink check the transaction after they have run, and keeps a listener that fails after the
+ * commit from affecting the others.
  *
- * <p>Those of a single record follow the commit as usual, while JPA's session is open. Those of a
- * batch run after the connection is released.
+ * <p>With one transaction per record, the listeners run right after the commit as usual, while the
+ * JPA session is open. With batches, they run after the connection is released.
  */
 final class TransactionListeners implements TransactionSynchronization {
 
@@ -46,7 +47,10 @@ final class TransactionListeners implements TransactionSynchronization {
     return outcome == STATUS_COMMITTED;
   }
 
-  /** Without an attempt to commit, even a lost connection is a certain rollback. */
+  /**
+   * Records a rollback. If no commit was attempted, the rollback is certain even if the connection
+   * was lost.
+   */
   void expectRollback() {
     outcome = STATUS_ROLLED_BACK;
   }
@@ -102,7 +106,10 @@ final class TransactionListeners implements TransactionSynchronization {
     }
   }
 
-  /** After a failed commit, only its exception shows the outcome. */
+  /**
+   * Whether listeners are notified before the connection is released. After a failed commit they
+   * are not, because only its exception reveals the outcome.
+   */
   private boolean notifiesBeforeRelease() {
     return isPerRecord && outcome != STATUS_UNKNOWN;
   }

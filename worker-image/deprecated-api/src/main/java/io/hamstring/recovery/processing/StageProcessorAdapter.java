@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs a processor of this package on the stage API.
+ * Adapts a processor written against this deprecated package to the stage API.
  *
  * @deprecated Use {@code io.hamstring.stage.StageProcessor}.
  */
@@ -34,7 +34,7 @@ public record StageProcessorAdapter<S>(StageProcessor<S> processor)
   }
 
   private io.hamstring.stage.Result<S> translate(Result<S> result, io.hamstring.stage.Batch batch) {
-    // By offset, because a stage may wrap the records that it was given.
+    // Match records by offset, because a stage may wrap the records that it was given.
     var byOffset = new HashMap<Long, io.hamstring.stage.InputRecord>();
     batch.records().forEach(record -> byOffset.put(record.offset(), record));
     Function<InputRecord, io.hamstring.stage.InputRecord> original =
