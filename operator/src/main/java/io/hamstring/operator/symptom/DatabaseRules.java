@@ -99,7 +99,7 @@ final class DatabaseRules {
         evidence.alert(
             ProblemReason.RECORDS_LEFT_OUT,
             records,
-            "stage %s skipped %s of its records within %s, because its database is already"
+            "stage %s skipped %s of its records in the last %s, because its database is already"
                 + " past their offsets. This is expected for repeated dead letters; if you meant to"
                 + " reapply records, follow the runbook instead of moving offsets with Kafka's"
                 + " tools",

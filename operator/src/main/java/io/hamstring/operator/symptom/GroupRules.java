@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Symptoms of the consumer group and of the worker processes that are its members. */
 final class GroupRules {
@@ -54,47 +54,55 @@ final class GroupRules {
 
   static ObservedCondition maxPollExceeded(StageEvidence evidence) {
     var limit = evidence.thresholds().maxPollInterval();
-    return slowestWorker(
-        evidence,
-        SymptomType.MAX_POLL_EXCEEDED,
-        report -> report.latencies().pollIntervalMax(),
-        duration -> duration.compareTo(limit) >= 0,
-        ProblemReason.POLL_TOO_LATE,
-        "stage %s: %s did not poll for %s, although maxPollInterval is %s; check"
-            + " for CPU throttling, memory pressure and long garbage collection pauses");
+    Function<WorkerReport, Duration> pause = report -> report.latencies().pollIntervalMax();
+    return evidence.freshReports().stream()
+        .max(Comparator.comparing(pause))
+        .filter(slowest -> pause.apply(slowest).compareTo(limit) >= 0)
+        .map(
+            slowest ->
+                evidence.alert(
+                    ProblemReason.POLL_TOO_LATE,
+                    pause.apply(slowest).toMillis(),
+                    "stage %s: %s did not poll for %s, although maxPollInterval is %s; check"
+                        + " for CPU throttling, memory pressure and long garbage collection pauses",
+                    slowest.pod(),
+                    StageEvidence.text(pause.apply(slowest)),
+                    StageEvidence.text(limit)))
+        .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.MAX_POLL_EXCEEDED));
   }
 
   static ObservedCondition slowBatches(StageEvidence evidence) {
-    var limit = evidence.thresholds().maxPollInterval();
-    return slowestWorker(
-        evidence,
-        SymptomType.SLOW_BATCHES,
-        report -> report.latencies().batchP99(),
-        duration -> duration.compareTo(limit.dividedBy(2)) > 0,
-        ProblemReason.BATCHES_NEAR_MAX_POLL_INTERVAL,
-        "stage %s: 1 in 100 batches of %s takes %s or longer, and the worker cancels a batch"
-            + " after maxPollInterval (%s); reduce the batch size in the stage's batch settings");
+    var half = evidence.thresholds().maxPollInterval().dividedBy(2);
+    return evidence.freshReports().stream()
+        .max(Comparator.comparing(report -> report.latencies().batchP99()))
+        .filter(slowest -> slowest.latencies().batchP99().compareTo(half) > 0)
+        .map(slowest -> slowBatchesAlert(evidence, slowest))
+        .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.SLOW_BATCHES));
   }
 
-  private static ObservedCondition slowestWorker(
-      StageEvidence evidence,
-      SymptomType type,
-      Function<WorkerReport, Duration> duration,
-      Predicate<Duration> isTooLong,
-      ProblemReason reason,
-      String message) {
-    var slowest = evidence.freshReports().stream().max(Comparator.comparing(duration));
-    if (slowest.map(duration).filter(isTooLong).isEmpty()) {
-      return evidence.healthyIfAllReported(type);
+  private static ObservedCondition slowBatchesAlert(StageEvidence evidence, WorkerReport slowest) {
+    var reason = ProblemReason.BATCHES_NEAR_MAX_POLL_INTERVAL;
+    var time = slowest.latencies().batchP99();
+    var timeout = TimeoutAdvice.find(evidence, Stream.of(slowest));
+    if (timeout.isPresent()) {
+      return evidence.alert(reason, time.toMillis(), "stage %s: %s", timeout.get().describe());
     }
-    var longest = duration.apply(slowest.get());
+    boolean isOneRecord =
+        TimeoutAdvice.slowCallsOf(evidence, slowest)
+            .filter(calls -> calls.slowBatchRecords() == 1)
+            .isPresent();
     return evidence.alert(
         reason,
-        longest.toMillis(),
-        message,
-        slowest.get().pod(),
-        StageEvidence.text(longest),
-        StageEvidence.text(evidence.thresholds().maxPollInterval()));
+        time.toMillis(),
+        "stage %s: 1 in 100 batches of %s takes %s or longer, and the worker cancels a batch"
+            + " after maxPollInterval (%s)%s increase spec.timeouts.maxPollInterval to more than"
+            + " twice the batch time",
+        slowest.pod(),
+        StageEvidence.text(time),
+        StageEvidence.text(evidence.thresholds().maxPollInterval()),
+        isOneRecord
+            ? ". The latest slow batch contained one record; speed up the stage, or"
+            : "; reduce the batch size in the stage's batch settings, or");
   }
 
   /** Nobody reads the partitions of a member that is not a live worker of the stage. */

@@ -221,7 +221,9 @@ final class ProgressRules {
                 report ->
                     report.partitions().stream().map(Partition::of).anyMatch(partition::equals));
     var action =
-        SilenceCauses.longCall(evidence, owners)
+        TimeoutAdvice.findIn(evidence, partition)
+            .map(TimeoutAdvice::describe)
+            .or(() -> SilenceCauses.longCall(evidence, owners))
             .map(call -> ": " + call)
             .orElse("; read the log of that worker");
     return evidence.latest().group().members().stream()

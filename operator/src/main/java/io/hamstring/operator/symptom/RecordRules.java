@@ -70,7 +70,8 @@ final class RecordRules {
     return evidence.alert(
         ProblemReason.RECORDS_SKIPPED,
         poison,
-        "stage %s could not process %s within %s%s. %s",
+        "stage %s has %s %s in the last %s%s. %s",
+        topic == null ? "skipped" : "dead-lettered",
         (mayBeMore ? "at least " : "") + poison + (poison == 1 ? " record" : " records"),
         StageEvidence.text(window),
         evidence
@@ -82,8 +83,7 @@ final class RecordRules {
                             record.offset(), record.topic(), record.partition(), record.reason()))
             .orElse(""),
         topic == null
-            ? "The stage skips such records, so they produce no output; fix the stage or the"
-                + " producer"
+            ? "Skipped records produce no output; fix the stage or the producer"
             : "The topic "
                 + topic
                 + " contains them; find the cause with hamstring dead-letters and then fix the"
@@ -103,15 +103,23 @@ final class RecordRules {
     if (kind == WaitKind.FAILURE_LIMIT) {
       return "";
     }
+    var ofTimeout =
+        TimeoutAdvice.findIn(evidence, Partition.of(blocked))
+            .filter(timeout -> timeout.call().offset() == blocked.waiting().offset())
+            .map(timeout -> "; " + timeout.remedy());
     if (kind == WaitKind.UNDECIDED_RECORD) {
-      return "; check the stage and its dependencies, because the record may be valid. The worker"
-          + " keeps retrying it";
+      return ofTimeout.orElse(
+          "; check the stage and its dependencies, because the record may be valid. The worker"
+              + " keeps retrying it");
     }
     if (evidence.trial().hasFailedIn(blocked)) {
       return ". The record may be valid, because the new version failed its trial; follow the Stalled condition";
     }
     if (evidence.stage().deadLetterTopic() != null) {
       return "; wait for the trial to end, because only a proven version writes dead letters. If it fails, follow the Stalled condition";
+    }
+    if (ofTimeout.isPresent()) {
+      return ofTimeout.get();
     }
     var isStateful = evidence.anyReported(report -> report.diagnostics().state()).isPresent();
     return (isStateful
@@ -168,7 +176,7 @@ final class RecordRules {
     return evidence.alert(
         ProblemReason.INVALID_RECORDS,
         recent.invalidRecords(),
-        "stage %s dropped %s %% of its records within %s as invalid%s; fix the upstream"
+        "stage %s dropped %s %% of its records in the last %s as invalid%s; fix the upstream"
             + " producer. If the records are valid, change the stage's"
             + " config.requiredLogInformation",
         percent,
@@ -241,6 +249,7 @@ final class RecordRules {
                     ProblemReason.RECORDS_UNREADABLE,
                     "stage %s cannot read the records of %s: %s; fix the reported error. The"
                         + " records remain in Kafka"))
+        .or(() -> cancelledRecord(evidence))
         .or(
             () ->
                 evidence.alertOfProblem(
@@ -248,6 +257,24 @@ final class RecordRules {
                     ProblemReason.NO_RECORD_SUCCEEDS,
                     "stage %s is retrying a failing record in %s: %s. The workers stop"
                         + " retrying after onPoison.outageTolerance"));
+  }
+
+  /** A record has used its attempts, because each call exceeded {@code maxPollInterval}. */
+  private static Optional<ObservedCondition> cancelledRecord(StageEvidence evidence) {
+    var kind = WorkerProblem.Kind.NO_RECORD_SUCCEEDS;
+    var failing =
+        evidence.freshReports().stream()
+            .filter(report -> report.diagnostics().problem(kind).isPresent())
+            .toList();
+    return TimeoutAdvice.find(evidence, failing.stream())
+        .filter(TimeoutAdvice::isCancellation)
+        .map(
+            timeout ->
+                evidence.alert(
+                    ProblemReason.NO_RECORD_SUCCEEDS,
+                    failing.size(),
+                    "stage %s: %s",
+                    timeout.describe()));
   }
 
   /** The rows stay in Kafka until they are older than the retention. */

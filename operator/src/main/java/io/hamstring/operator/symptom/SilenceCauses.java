@@ -132,6 +132,7 @@ final class SilenceCauses {
             evidence, refusedWorkers(evidence), WorkerProblem.Kind.TRANSACTION_REFUSED::equals)
         .or(() -> pendingTopicRetry(evidence))
         .or(() -> runningRecovery(evidence))
+        .or(() -> TimeoutAdvice.find(evidence).map(TimeoutAdvice::describe))
         .or(
             () ->
                 evidence.waits().entrySet().stream()

@@ -9,6 +9,9 @@ import io.hamstring.contract.report.DatabaseFailure;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.SinkFailure;
+import io.hamstring.contract.report.SlowCalls;
+import io.hamstring.contract.report.SlowCalls.Limit;
+import io.hamstring.contract.report.SlowCalls.TimedOutCall;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
@@ -34,6 +37,7 @@ import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TopicProblem;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +68,7 @@ final class ProblemExamples {
     examples.workersRecover();
     examples.recordsWait();
     examples.recordsFail();
+    examples.callsTimeOut();
     examples.stateIsDamaged();
     examples.groupHasTrouble();
     examples.historyIsLost();
@@ -106,6 +111,30 @@ final class ProblemExamples {
     for (var detail : List.of(ERROR, "the log ends there", "the log was truncated there")) {
       see(worker().recovered(FailureKind.OFFSETS_LOST, 0, detail));
     }
+  }
+
+  private void callsTimeOut() {
+    var problem = new WorkerProblem(WorkerProblem.Kind.NO_RECORD_SUCCEEDS, ADVICE, T0);
+    var failing =
+        worker()
+            .batchP99(HOUR)
+            .diagnostics(new Diagnostics(List.of(problem), List.of(), Duration.ZERO));
+    seeTimeout(ProcessorKind.JAVA, failing, Limit.MAX_POLL_INTERVAL, 1, T0);
+    seeTimeout(ProcessorKind.JAVA, worker().batchP99(HOUR), Limit.MAX_POLL_INTERVAL, 9, null);
+    var blocked = worker().waiting(0, WaitReason.POISON_RECORD);
+    seeTimeout(ProcessorKind.JAVA, blocked, Limit.MAX_POLL_INTERVAL, 1, null);
+    var undecided = worker().blocked(0, WaitCause.UNDECIDED, ERROR);
+    seeTimeout(ProcessorKind.SIDECAR, undecided, Limit.RESPONSE_TIMEOUT, 1, null);
+  }
+
+  private void seeTimeout(
+      ProcessorKind processor, Report worker, Limit limit, int records, Instant givenUpAt) {
+    var call = new TimedOutCall(limit, "in-0", 5, records, HOUR, ERROR, givenUpAt);
+    var calls = new SlowCalls(List.of(call), records);
+    watch(
+        ObservedStage.of(processor),
+        60,
+        at -> StageObservations.at(at).partition(0, 5, 90).worker(worker.report(), calls));
   }
 
   private void recordsWait() {

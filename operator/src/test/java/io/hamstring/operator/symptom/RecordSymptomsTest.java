@@ -45,8 +45,8 @@ class RecordSymptomsTest {
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).reason()).isEqualTo("RecordsSkipped");
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).message())
         .isEqualTo(
-            "stage detector could not process 2 records within 10m, such as offset 17 of"
-                + " in-4: IllegalArgumentException: bad. The stage skips such records, so they"
+            "stage detector has skipped 2 records in the last 10m, such as offset 17 of"
+                + " in-4: IllegalArgumentException: bad. Skipped records"
                 + " produce no output; fix the stage or the producer (see RecordsSkipped in the"
                 + " runbook)");
 

@@ -2,6 +2,8 @@ package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.ReportExtensions;
+import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WaitCause;
@@ -22,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -139,6 +142,23 @@ public final class StageObservations {
         new WorkerObservation(
             report.pod(), "Running", true, 0, 0, report, at, null, false, ContainerEnd.NONE));
     return this;
+  }
+
+  public StageObservations worker(WorkerReport report, SlowCalls slowCalls) {
+    return worker(
+        new WorkerObservation(
+            report.pod(),
+            "Running",
+            true,
+            0,
+            0,
+            report,
+            at,
+            null,
+            false,
+            ContainerEnd.NONE,
+            ReportExtensions.NONE.withSlowCalls(slowCalls),
+            OptionalLong.empty()));
   }
 
   public StageObservations worker(WorkerObservation worker) {

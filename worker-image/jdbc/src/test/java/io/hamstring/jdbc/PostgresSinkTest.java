@@ -17,6 +17,7 @@ import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.UndecidedFailureException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -406,6 +407,28 @@ class PostgresSinkTest extends SqlStageContract {
     }
 
     assertThat(booked()).containsExactly(0L, 1L, 2L);
+  }
+
+  /** The worker recognizes the stage's timeout by its cause, and then recommends increasing it. */
+  @Test
+  void aStatementThatExceedsTheTimeoutIsAppliedOnceAfterTheTimeoutIsIncreased() throws Exception {
+    var statement = "INSERT INTO booked SELECT :value FROM pg_sleep(5.5)";
+    var records = batch(position(0, 0), range(0, 1));
+
+    try (var stage =
+        database.builtInStage(secrets, Map.of("statement", statement, "timeout", "5s"))) {
+      stage.prepare();
+      assertThatThrownBy(() -> deliver(stage, records))
+          .isInstanceOf(UndecidedFailureException.class)
+          .hasRootCauseInstanceOf(SocketTimeoutException.class);
+    }
+    try (var stage =
+        database.builtInStage(secrets, Map.of("statement", statement, "timeout", "20s"))) {
+      stage.prepare();
+      deliver(stage, records);
+    }
+
+    assertThat(booked()).containsExactly(0L);
   }
 
   @Test

@@ -9,10 +9,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The programs that the tests on a cluster run in pods, with the samples' image. */
@@ -22,6 +25,7 @@ public final class ChangesTestMain {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path CONTROL = Path.of("/control");
   private static final Path SPIKE = CONTROL.resolve("spike");
+  private static final Duration SLOW_REQUEST = Duration.ofSeconds(8);
 
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new ChangesTestMain()).execute(arguments));
@@ -45,10 +49,12 @@ public final class ChangesTestMain {
 
   /**
    * A sidecar that copies records, but rejects those whose value contains this pattern. The file
-   * {@code /control/spike} makes one request need 300 MiB.
+   * {@code /control/spike} makes one request need 300 MiB. A request that contains the pattern
+   * {@code --slow} takes eight seconds.
    */
   @Command
-  void sidecar(@Parameters Pattern rejected) throws IOException, InterruptedException {
+  void sidecar(@Parameters Pattern rejected, @Option(names = "--slow") Pattern slow)
+      throws IOException, InterruptedException {
     System.setProperty("sun.net.httpserver.nodelay", "true");
     int port = Integer.parseInt(System.getenv(WorkerPodConstants.SIDECAR_PORT_VARIABLE));
     var server =
@@ -60,12 +66,19 @@ public final class ChangesTestMain {
             if (Files.exists(SPIKE) && Files.deleteIfExists(SPIKE)) {
               Arrays.fill(new byte[300 << 20], (byte) 1);
             }
-            var body =
-                JSON.writeValueAsBytes(answer(JSON.readTree(exchange.getRequestBody()), rejected));
+            var request = JSON.readTree(exchange.getRequestBody());
+            if (slow != null && slow.matcher(request.toString()).find()) {
+              LockSupport.parkNanos(SLOW_REQUEST.toNanos());
+            }
+            var body = JSON.writeValueAsBytes(answer(request, rejected));
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
           }
         });
+    if (slow != null) {
+      // A request that the worker has abandoned must not delay the next one.
+      server.setExecutor(task -> new Thread(task).start());
+    }
     server.start();
     Thread.currentThread().join();
   }

@@ -28,7 +28,8 @@ public final class CountingStage implements StatefulRecordProcessor {
   }
 
   @Override
-  public void process(InputRecord record, StateStore store, RecordOutput output) {
+  public void process(InputRecord record, StateStore store, RecordOutput output)
+      throws InterruptedException {
     var count = Objects.requireNonNullElse(store.getText(KEY), "0");
     if (hasNewFormat && count.endsWith(FULL)) {
       output.reject("the new version has a defect");

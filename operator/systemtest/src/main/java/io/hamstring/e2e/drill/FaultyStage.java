@@ -4,27 +4,30 @@ import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
  * Copies records. The settings {@code rejected} and {@code slow} are patterns for those that it
- * rejects, and for those that take long. It runs in the worker's image, and so uses only the stage
- * API.
+ * rejects, and for those that take {@code slowMillis}. It runs in the worker's image, and so uses
+ * only the stage API.
  */
 public final class FaultyStage implements RecordProcessor {
 
-  private static final Duration SLOW_CALL = Duration.ofMillis(300);
+  private static final int DEFAULT_SLOW_MILLIS = 300;
 
   private Predicate<String> isRejected;
   private Predicate<String> isSlow;
+  private long slowMillis;
 
   @Override
   public void init(StageContext context) {
     isRejected = matcherOf(context, "rejected");
     isSlow = matcherOf(context, "slow");
+    slowMillis =
+        context.config().get("slowMillis") instanceof Number millis
+            ? millis.longValue()
+            : DEFAULT_SLOW_MILLIS;
   }
 
   private static Predicate<String> matcherOf(StageContext context, String setting) {
@@ -34,9 +37,9 @@ public final class FaultyStage implements RecordProcessor {
   }
 
   @Override
-  public void process(InputRecord record, RecordOutput output) {
+  public void process(InputRecord record, RecordOutput output) throws InterruptedException {
     if (isSlow.test(record.text())) {
-      LockSupport.parkNanos(SLOW_CALL.toNanos());
+      Thread.sleep(slowMillis);
     }
     if (isRejected.test(record.text())) {
       output.reject("the record is bad");

@@ -107,7 +107,15 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
     return pipeline;
   }
 
-  /** The same, with traffic. */
+  /** Applies a pipeline that is deleted after the case, without waiting for its workers. */
+  TestPipeline apply(Manifest manifest) {
+    var pipeline = new TestPipeline(kubernetes, manifest, broker.trafficOf(manifest.name()));
+    ofThisCase.get().add(pipeline);
+    pipeline.apply(manifest);
+    return pipeline;
+  }
+
+  /** Creates a pipeline, waits for its workers, and starts its traffic. */
   TestPipeline start(Manifest manifest) {
     var pipeline = create(manifest);
     pipeline.traffic().start();

@@ -8,23 +8,28 @@ package io.hamstring.contract.report;
  * @param stateUsage null for a stateless stage
  * @param failedRecord the latest record on which the running canary trial failed
  * @param lookup null for a stage without lookup tables
+ * @param slowCalls null if no call of the stage has been slow
  */
 public record ReportExtensions(
-    StateUsage stateUsage, FailedRecord failedRecord, LookupReport lookup) {
+    StateUsage stateUsage, FailedRecord failedRecord, LookupReport lookup, SlowCalls slowCalls) {
 
   public static final String FIELD = "extensions";
 
-  public static final ReportExtensions NONE = new ReportExtensions(null, null, null);
+  public static final ReportExtensions NONE = new ReportExtensions(null, null);
 
   public ReportExtensions(StateUsage stateUsage, FailedRecord failedRecord) {
-    this(stateUsage, failedRecord, null);
+    this(stateUsage, failedRecord, null, null);
   }
 
   public ReportExtensions withLookup(LookupReport tables) {
-    return new ReportExtensions(stateUsage, failedRecord, tables);
+    return new ReportExtensions(stateUsage, failedRecord, tables, slowCalls);
   }
 
   public ReportExtensions withFailedRecord(FailedRecord record) {
-    return new ReportExtensions(stateUsage, record, lookup);
+    return new ReportExtensions(stateUsage, record, lookup, slowCalls);
+  }
+
+  public ReportExtensions withSlowCalls(SlowCalls calls) {
+    return new ReportExtensions(stateUsage, failedRecord, lookup, calls);
   }
 }

@@ -6,6 +6,7 @@ import io.hamstring.stage.RecordConflictException;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.StateValueTooLargeException;
 import io.hamstring.stage.UndecidedFailureException;
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
@@ -227,6 +228,14 @@ public enum FailureCause {
                     name.endsWith("TimeoutException")
                         || name.equals("java.io.InterruptedIOException"))
         || hasSqlState(cause, SQL_TIMEOUTS);
+  }
+
+  /** Whether the stage stopped waiting for a response, and does not blame a record for that. */
+  static boolean isUnanswered(Throwable thrown) {
+    return of(thrown) == UNDECIDED
+        && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+            .limit(MAX_CAUSES)
+            .anyMatch(SocketTimeoutException.class::isInstance);
   }
 
   private static boolean isOfRecord(Throwable cause) {

@@ -20,6 +20,8 @@ import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.StateLimitException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -288,6 +290,25 @@ public final class FailurePolicy {
         poisonRecords.canGiveUp(partition, batch.firstRecord()) || batch.isReplay();
     return failing.attempts() >= onPoison.maxAttempts()
         && (failing.isAtFault() || isToleranceOver || !needsProof);
+  }
+
+  /**
+   * The minimum time until a record that keeps timing out is given up: its remaining attempts, or
+   * the tolerance and one more call. Empty if the record would block its partition instead.
+   */
+  Optional<Duration> timeUntilGivenUp(
+      PartitionState partition, InputRecord record, Duration callTime) {
+    return partition
+        .failures()
+        .of(record)
+        .filter(failing -> poisonRecords.canGiveUp(partition, record))
+        .map(
+            failing -> {
+              int calls = Math.max(1, onPoison.maxAttempts() - failing.attempts());
+              var byAttempts = callTime.multipliedBy(calls);
+              var byTolerance = failing.remainingOf(tolerance, context.nanos()).plus(callTime);
+              return Collections.max(List.of(byAttempts, byTolerance));
+            });
   }
 
   private void stageFailed(PartitionState partition, InputRecord record, Throwable thrown) {

@@ -21,6 +21,9 @@ final class FailureReport {
    * tolerance.
    */
   static String whyPatient(Throwable thrown) {
+    if (CallCancellation.isMarked(thrown)) {
+      return ", because the record may only be slow";
+    }
     return FailureCause.isLostOptimisticLock(thrown)
         ? ", because another transaction has changed its row"
         : ", because its service is slow or busy";
@@ -31,8 +34,6 @@ final class FailureReport {
     var cause = FailureCause.of(thrown, true);
     boolean isRace = FailureCause.isLostOptimisticLock(thrown);
     var timeout = isRace ? "keeps losing an optimistic lock" : "times out";
-    var timeoutRemedy =
-        isRace ? "give records that change the same row the same key" : "check the service";
     var symptom =
         FailureCause.tryLaterIn(thrown)
             .map(status -> "gets the status " + status + " from a service")
@@ -44,7 +45,7 @@ final class FailureReport {
             || (thrown instanceof RemoteFailure remote && remote.remoteLocation().isPresent());
     var remedy =
         cause == FailureCause.TIMEOUT
-            ? timeoutRemedy
+            ? timeoutRemedy(thrown)
             : "check the code and what it calls. If the record is malformed, "
                 + (mayBeDataError && !rejectsDataErrors
                     ? "set onPoison.rejectDataErrors: true (in the library, rejectDataErrors()) or "
@@ -59,6 +60,15 @@ final class FailureReport {
             failure.reason(),
             locationOf(thrown).map(line -> " at " + line).orElse(""),
             remedy);
+  }
+
+  private static String timeoutRemedy(Throwable thrown) {
+    if (CallCancellation.isMarked(thrown)) {
+      return "increase timeouts.maxPollInterval (max.poll.interval.ms in the library) or fix the hang";
+    }
+    return FailureCause.isLostOptimisticLock(thrown)
+        ? "give records that change the same row the same key"
+        : "check the service";
   }
 
   static String atLimit(RecordFailure failure, int limit) {
@@ -77,8 +87,12 @@ final class FailureReport {
       return remote.remoteLocation();
     }
     return FailureCause.causes(thrown)
-        .flatMap(cause -> StackFrames.usersFrame(List.of(cause.getStackTrace())).stream())
-        .reduce((outer, inner) -> inner)
+        .flatMap(cause -> locationIn(List.of(cause.getStackTrace())).stream())
+        .reduce((outer, inner) -> inner);
+  }
+
+  static Optional<String> locationIn(List<StackTraceElement> stack) {
+    return StackFrames.usersFrame(stack)
         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
   }
 }

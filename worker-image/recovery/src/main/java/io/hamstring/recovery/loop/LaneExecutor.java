@@ -1,5 +1,6 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.commit.AuditTrail;
@@ -8,6 +9,7 @@ import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.failure.FailurePolicy;
 import io.hamstring.recovery.failure.PoisonRecordHandler;
+import io.hamstring.recovery.failure.SlowCallTracker;
 import io.hamstring.recovery.membership.RunningBatches;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Call;
@@ -17,6 +19,7 @@ import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Partition;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -46,6 +49,7 @@ final class LaneExecutor implements RunningBatches {
   private final ResultMemory memory;
   private final RunningCalls running;
   private final LongCalls longCalls;
+  private final SlowCallTracker slowCalls;
   private final CallResults results;
   private boolean stoppedEarly;
 
@@ -75,6 +79,8 @@ final class LaneExecutor implements RunningBatches {
         new RateLimit(worker.stage().recordLimits().maxRecordsPerSecond(), context.nanos());
     this.memory = new ResultMemory(partitions, context.memoryBudget());
     this.running = new RunningCalls(worker.timeouts().maxPollInterval(), settings);
+    this.slowCalls =
+        new SlowCallTracker(worker.timeouts().maxPollInterval(), context, partitions, policy);
     this.results =
         new CallResults(
             partitions,
@@ -99,10 +105,20 @@ final class LaneExecutor implements RunningBatches {
 
   /** Asks slow calls to stop, and interrupts those that are past their deadline. */
   void enforceLimits(long now) {
-    running.enforceLimits(now, policy::callCancelled);
+    running.enforceLimits(now, this::callCancelled);
     if (running.size() > 0) {
       longCalls.logIfLong(running.oldest(), now);
     }
+  }
+
+  private void callCancelled(Call call, Duration deadline) {
+    policy.callCancelled(call, deadline);
+    slowCalls.callCancelled(call);
+  }
+
+  /** Returns null if no call has been slow. */
+  SlowCalls slowCalls() {
+    return slowCalls.report();
   }
 
   Optional<WorkerProblem> problem() {
@@ -196,5 +212,6 @@ final class LaneExecutor implements RunningBatches {
     }
     metrics.recordBatch(outcome.lastBatchNanos(), now);
     results.callEnded(partition, call, outcome, now);
+    slowCalls.callEnded(partition, call, outcome);
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.ReportExtensions;
+import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Memory;
@@ -50,6 +51,7 @@ final class LatestWorkerReport {
   private final RoleController roleController;
   private final Backpressure backpressure;
   private final Supplier<List<WorkerProblem>> problems;
+  private final Supplier<SlowCalls> slowCalls;
   private final StateManager stateManager;
   private final DeliveryCheck deliveryCheck;
   private final Instant startedAt;
@@ -74,7 +76,9 @@ final class LatestWorkerReport {
       Backpressure backpressure,
       StateManager stateManager,
       DeliveryCheck deliveryCheck,
+      Supplier<SlowCalls> slowCalls,
       Supplier<List<WorkerProblem>> problems) {
+    this.slowCalls = slowCalls;
     this.problems = problems;
     this.stateManager = stateManager;
     this.deliveryCheck = deliveryCheck;
@@ -101,7 +105,7 @@ final class LatestWorkerReport {
 
   void publish() {
     publishedAt = context.nanos();
-    extensions = new ReportExtensions(stateManager.usage(), null);
+    extensions = new ReportExtensions(stateManager.usage(), null).withSlowCalls(slowCalls.get());
     latest = report(true);
     latestIfNotLive = report(false);
   }

@@ -221,6 +221,7 @@ final class LoopParts {
             backpressure,
             stateManager,
             deliveryCheck,
+            executor::slowCalls,
             () ->
                 Stream.of(
                         clients.writeProblems().stream(),

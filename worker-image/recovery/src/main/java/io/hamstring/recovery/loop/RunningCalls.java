@@ -1,12 +1,12 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.recovery.failure.CallCancellation;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.PartitionSettings;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
 /**
@@ -54,8 +54,7 @@ final class RunningCalls {
     if (calls.remove(call) != null) {
       return outcome;
     }
-    var timeout = new TimeoutException("the batch took longer than " + deadline);
-    return outcome.failedWith(timeout.initCause(outcome.failure()));
+    return outcome.failedWith(CallCancellation.timeout(deadline, outcome.failure()));
   }
 
   void enforceLimits(long now, BiConsumer<Call, Duration> onCancel) {

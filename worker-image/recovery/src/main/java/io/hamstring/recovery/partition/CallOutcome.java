@@ -42,6 +42,11 @@ public record CallOutcome(
     return records;
   }
 
+  /** The number of records that {@link #lastBatchNanos} refers to. */
+  public int lastBatchRecords() {
+    return failure == null ? parts.get(parts.size() - 1).records() : failedRecords;
+  }
+
   /** Whether no record has failed or was rejected. */
   public boolean isClean() {
     return failure == null && parts.get(parts.size() - 1).result().rejectedRecords().isEmpty();

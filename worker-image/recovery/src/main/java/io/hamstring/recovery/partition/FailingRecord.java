@@ -105,6 +105,11 @@ public final class FailingRecord {
     return tolerance.isZero() || latestStartedAt - toleratedSince >= tolerance.toNanos();
   }
 
+  /** The rest of the record's tolerance, which is all of it until the tolerance has started. */
+  public Duration remainingOf(Duration tolerance, long now) {
+    return hasTolerance ? tolerance.minusNanos(now - toleratedSince) : tolerance;
+  }
+
   long retryAt() {
     return retryAt;
   }

@@ -107,7 +107,7 @@ final class SidecarClient implements AutoCloseable {
     } catch (ConnectException | ProtocolException e) {
       throw unavailable(describe(e));
     } catch (SocketTimeoutException e) {
-      throw new UndecidedFailureException(about(describe(e)), null);
+      throw new UndecidedFailureException(about(describe(e) + " (config.sidecar.timeout)"), e);
     } catch (IOException e) {
       throw whyUnready().isEmpty()
           ? new UndecidedFailureException(about(describe(e)), null)

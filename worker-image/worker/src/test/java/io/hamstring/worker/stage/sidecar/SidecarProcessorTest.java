@@ -25,6 +25,7 @@ import io.hamstring.worker.stage.sidecar.TestSidecar.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -310,7 +311,8 @@ class SidecarProcessorTest {
 
     assertThatThrownBy(() -> processor.process(ONE, null))
         .isInstanceOf(UndecidedFailureException.class)
-        .hasMessageContaining("did not respond within 300 ms");
+        .hasCauseInstanceOf(SocketTimeoutException.class)
+        .hasMessageContaining("did not respond within 300 ms (config.sidecar.timeout)");
     late.countDown();
     var patient = sidecar.processor(Map.of(), "out");
     for (int i = 0; i < 5; i++) {

@@ -1,0 +1,116 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.report.SlowCalls;
+import io.hamstring.contract.report.SlowCalls.Limit;
+import io.hamstring.contract.report.SlowCalls.TimedOutCall;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.operator.telemetry.Partition;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Explains a call that exceeded a time limit, so that all conditions that it causes name the same
+ * limit and remedy.
+ */
+record TimeoutAdvice(StageEvidence evidence, String pod, TimedOutCall call) {
+
+  /** The timed-out call of any worker. */
+  static Optional<TimeoutAdvice> find(StageEvidence evidence) {
+    return find(evidence, evidence.freshReports().stream());
+  }
+
+  /** The timed-out call of one of these workers whose record is given up first. */
+  static Optional<TimeoutAdvice> find(StageEvidence evidence, Stream<WorkerReport> reports) {
+    return all(evidence, reports)
+        .min(
+            Comparator.comparing(
+                advice -> advice.call.givenUpAt(),
+                Comparator.nullsLast(Comparator.naturalOrder())));
+  }
+
+  static Optional<TimeoutAdvice> findIn(StageEvidence evidence, Partition partition) {
+    return all(evidence, evidence.freshReports().stream())
+        .filter(advice -> partition.toString().equals(advice.call.partition()))
+        .findFirst();
+  }
+
+  private static Stream<TimeoutAdvice> all(StageEvidence evidence, Stream<WorkerReport> reports) {
+    return reports.flatMap(
+        report ->
+            slowCallsOf(evidence, report).stream()
+                .flatMap(calls -> calls.timedOut().stream())
+                .map(call -> new TimeoutAdvice(evidence, report.pod(), call)));
+  }
+
+  /** Empty if the worker has had no slow call, or its release does not report them. */
+  static Optional<SlowCalls> slowCallsOf(StageEvidence evidence, WorkerReport report) {
+    return evidence.latest().workers().stream()
+        .filter(worker -> worker.report() == report)
+        .findFirst()
+        .map(worker -> worker.extensions().slowCalls());
+  }
+
+  boolean isCancellation() {
+    return call.limit() == Limit.MAX_POLL_INTERVAL;
+  }
+
+  /** The call, its limit and the remedy. The text begins with the name of the pod. */
+  String describe() {
+    return "%s reports that a call with %s of %s exceeded %s%s%s; %s"
+        .formatted(
+            pod,
+            records(),
+            call.partition(),
+            setting(),
+            call.location() == null ? "" : " at " + call.location(),
+            outlook(),
+            remedy());
+  }
+
+  private String records() {
+    return switch (call.records()) {
+      case 0 -> "input from offset " + call.offset();
+      case 1 -> "the record at offset " + call.offset();
+      default -> call.records() + " records from offset " + call.offset();
+    };
+  }
+
+  private String setting() {
+    if (isCancellation()) {
+      return "timeouts.maxPollInterval (" + pollLimit() + ")";
+    }
+    return switch (evidence.stage().processor()) {
+      case SIDECAR -> "config.sidecar.timeout";
+      case SQL -> "config.timeout";
+      default -> "the timeout in the stage's code";
+    };
+  }
+
+  private String outlook() {
+    if (call.givenUpAt() == null) {
+      return "";
+    }
+    return ". onPoison will %s the record, at the earliest at %s"
+        .formatted(
+            evidence.stage().deadLetterTopic() == null ? "discard" : "dead-letter",
+            call.givenUpAt().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /**
+   * A response timeout must stay below {@code maxPollInterval}, or the worker cancels the call
+   * first.
+   */
+  String remedy() {
+    return "increase %s%s%s or fix the hang"
+        .formatted(
+            isCancellation() ? "spec.timeouts.maxPollInterval" : setting(),
+            isCancellation() ? "" : " (below timeouts.maxPollInterval of " + pollLimit() + ")",
+            call.records() > 1 ? " or reduce the batch size" : "");
+  }
+
+  private String pollLimit() {
+    return StageEvidence.text(call.maxPollInterval());
+  }
+}
