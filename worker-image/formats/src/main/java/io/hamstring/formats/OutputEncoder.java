@@ -124,16 +124,17 @@ final class OutputEncoder {
       turn.end();
     }
     var withoutOutput = new ArrayList<RecordWithoutOutput>(result.recordsWithoutOutput().size());
-    for (var one : result.recordsWithoutOutput()) {
+    for (var entry : result.recordsWithoutOutput()) {
       withoutOutput.add(
-          new RecordWithoutOutput(DecodedRecord.encoded(one.record()), one.outcome(), one.rule()));
+          new RecordWithoutOutput(
+              DecodedRecord.encoded(entry.record()), entry.outcome(), entry.rule()));
     }
     var rejected =
         result.rejectedRecords().stream()
             .map(
-                one ->
+                entry ->
                     new RejectedRecord(
-                        DecodedRecord.encoded(one.record()), one.reason(), one.cause()))
+                        DecodedRecord.encoded(entry.record()), entry.reason(), entry.cause()))
             .toList();
     return new Result<>(outputs, withoutOutput, rejected, result.state());
   }

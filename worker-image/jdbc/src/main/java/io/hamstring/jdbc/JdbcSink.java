@@ -252,8 +252,10 @@ public final class JdbcSink implements OffsetStoringProcessor {
       var written = partial.result();
       written
           .recordsWithoutOutput()
-          .forEach(one -> result.withoutOutput(one.record(), one.outcome(), one.rule()));
-      written.rejectedRecords().forEach(one -> result.reject(one.record(), one.reason()));
+          .forEach(entry -> result.withoutOutput(entry.record(), entry.outcome(), entry.rule()));
+      written
+          .rejectedRecords()
+          .forEach(rejected -> result.reject(rejected.record(), rejected.reason()));
       int end = partial.records() + partial.failedRecords();
       if (partial.failure() != null) {
         findRejected(batch, rest.subList(partial.records(), end), partial.failure(), result);
@@ -314,7 +316,7 @@ public final class JdbcSink implements OffsetStoringProcessor {
   private static void warnOfLeftOut(Batch batch, Result<Void> result) {
     var leftOut =
         result.recordsWithoutOutput().stream()
-            .filter(one -> one.outcome() == RecordOutcome.FILTERED)
+            .filter(entry -> entry.outcome() == RecordOutcome.FILTERED)
             .toList();
     if (!leftOut.isEmpty()) {
       LOG.warn(

@@ -63,7 +63,7 @@ final class MySqlErrors {
    */
   private static String stateOfMixedCollations(String message) {
     long fixed =
-        FIXED_COLLATION.matcher(message).results().map(one -> one.group(1)).distinct().count();
+        FIXED_COLLATION.matcher(message).results().map(match -> match.group(1)).distinct().count();
     if (fixed > 1 || message.contains("NONE)")) {
       return "42804";
     }

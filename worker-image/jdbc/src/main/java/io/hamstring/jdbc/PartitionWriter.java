@@ -329,7 +329,7 @@ final class PartitionWriter {
      */
     private Delivery repeatOutcomes(Connection connection, StoredOffset row)
         throws SQLException, ProcessorUnavailableException {
-      long logEnd = requireOldRecord(connection, row);
+      long logEnd = requireBelowTruncation(connection, row);
       end =
           (int)
               records.stream()
@@ -354,7 +354,7 @@ final class PartitionWriter {
      * Returns the end of a truncated log, from which records are new although the row has passed
      * their offsets. Fails if the first record is one of those.
      */
-    private long requireOldRecord(Connection connection, StoredOffset row)
+    private long requireBelowTruncation(Connection connection, StoredOffset row)
         throws SQLException, ProcessorUnavailableException {
       var truncation = new TruncationMarks(tables, key).find(connection, position, row);
       long logEnd = truncation.map(Truncation::logEnd).orElse(Long.MAX_VALUE);

@@ -119,12 +119,12 @@ final class UnappliedOffsets {
 
   private void keep(Connection connection, List<Rejection> settled, long onlyMarkersFrom)
       throws SQLException {
-    for (var one : settled) {
-      if (one.firstOffset() < onlyMarkersFrom) {
+    for (var rejection : settled) {
+      if (rejection.firstOffset() < onlyMarkersFrom) {
         tables
             .rejections()
-            .remove(connection, key.committed(), one.firstOffset(), one.lastOffset());
-        tables.rejections().add(connection, key.committed(), one);
+            .remove(connection, key.committed(), rejection.firstOffset(), rejection.lastOffset());
+        tables.rejections().add(connection, key.committed(), rejection);
       }
     }
   }

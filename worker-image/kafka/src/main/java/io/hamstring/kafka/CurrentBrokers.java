@@ -63,7 +63,7 @@ public final class CurrentBrokers {
     for (var broker : candidates.subList(0, Math.min(MAX_ASKED, candidates.size()))) {
       try {
         var listed = listedAt(broker, settings).stream().map(Node::id).toList();
-        current.removeIf(one -> !listed.contains(one.id()));
+        current.removeIf(node -> !listed.contains(node.id()));
         witnesses++;
       } catch (KafkaException failed) {
         unreachable.add(addressOf(broker));

@@ -29,7 +29,7 @@ final class DepartedInstances {
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
   /** The delay before the first search, within which a live owner's last commit completes. */
-  private static final Duration ORDINARY_WAIT = Duration.ofMillis(300);
+  private static final Duration FIRST_SEARCH_DELAY = Duration.ofMillis(300);
 
   private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(2);
 
@@ -74,7 +74,7 @@ final class DepartedInstances {
     if (partitions.isEmpty()) {
       current = null;
     } else if (wait == null || partitions.stream().noneMatch(wait.partitions::contains)) {
-      current = new Wait(partitions, now, now + ORDINARY_WAIT.toNanos(), false, null);
+      current = new Wait(partitions, now, now + FIRST_SEARCH_DELAY.toNanos(), false, null);
     } else if (now - wait.nextSearchAt >= 0) {
       if (!wait.isLogged) {
         LOG.info(

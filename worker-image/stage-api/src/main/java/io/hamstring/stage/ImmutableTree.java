@@ -209,14 +209,16 @@ final class ImmutableTree<E> {
     }
   }
 
-  private int compareNext(Cursor<E> one, Cursor<E> other) {
-    if (!one.hasMore() || !other.hasMore()) {
-      return one.hasMore() ? -1 : 1;
+  private int compareNext(Cursor<E> left, Cursor<E> right) {
+    if (!left.hasMore() || !right.hasMore()) {
+      return left.hasMore() ? -1 : 1;
     }
-    if (one.index == other.index && one.node.hasPlacesOf(other.node)) {
+    if (left.index == right.index && left.node.hasSameSortKeysAs(right.node)) {
       return 0;
     }
-    return order.comparator().compare(one.node.firstOf(one.index), other.node.firstOf(other.index));
+    return order
+        .comparator()
+        .compare(left.node.firstOf(left.index), right.node.firstOf(right.index));
   }
 
   /** An in-order cursor that points to a slot and can skip the slot's entire subtree. */

@@ -85,7 +85,7 @@ final class StageCall {
   boolean accepts(String action, InputRecord record) {
     var ended = failures;
     if (ended != null && !ended.include(record)) {
-      lose(action);
+      reportLoss(action);
     }
     return ended == null;
   }
@@ -97,7 +97,7 @@ final class StageCall {
   boolean accepts(String action) {
     var ended = failures;
     if (Failures.NO_RECORD.equals(ended)) {
-      lose(action);
+      reportLoss(action);
     }
     return ended == null;
   }
@@ -106,7 +106,7 @@ final class StageCall {
    * Reports a lost result. Throws only if no call is running on this thread, because the exception
    * would otherwise fail a record that is not at fault.
    */
-  private void lose(String action) {
+  private void reportLoss(String action) {
     var message = guard.reportLoss(action, partition);
     if (current() == NONE) {
       throw new IllegalStateException(message);

@@ -32,7 +32,7 @@ record StateExpiry(
     StateClock clock,
     long tooLateRecords) {
 
-  static final int BLOCK = 13 * StateTimestamps.FEW;
+  static final int BLOCK = 13 * StateTimestamps.RECENT_RECORDS;
 
   static final byte[] TIMES_KEY = {'t'};
 
@@ -43,9 +43,9 @@ record StateExpiry(
   private static final int REMOVALS_PER_BLOCK = 8 * BLOCK;
 
   /** A scan that skips many entries runs less often, but can remove more entries per run. */
-  private static final int PASSED_PER_MILLISECOND_OF_PAUSE = 100;
+  private static final int SKIPPED_PER_MILLISECOND_OF_PAUSE = 100;
 
-  private static final int PASSED_PER_ADDED_REMOVAL = 8;
+  private static final int SKIPPED_PER_ADDED_REMOVAL = 8;
 
   private static final long YEAR = Duration.ofDays(365).toMillis();
 
@@ -82,15 +82,15 @@ record StateExpiry(
     }
     var before = store.expiry();
     var block = before.block.plus(timestamp);
-    if (block.count() % StateTimestamps.FEW != 0) {
+    if (block.count() % StateTimestamps.RECENT_RECORDS != 0) {
       return store.with(before.withTimes(before.recordTime, before.recentTime, block));
     }
     if (block.count() < BLOCK) {
-      return before.withTimes(before.recordTime, block.medianOfFew(), block).storeIn(store);
+      return before.withTimes(before.recordTime, block.recentMedian(), block).storeIn(store);
     }
     var after =
         before
-            .withTimes(block.lowerQuartile(), block.medianOfFew(), StateTimestamps.NONE)
+            .withTimes(block.lowerQuartile(), block.recentMedian(), StateTimestamps.NONE)
             .withoutFutureRemovals();
     var rest = store.without(FORMER_KEY);
     return after.clock.maySearch() ? after.removeHeldEntries(rest) : after.storeIn(rest);
@@ -119,8 +119,8 @@ record StateExpiry(
             entry ->
                 search.offer(entry)
                     && search.found.size()
-                        < REMOVALS_PER_BLOCK + search.passed / PASSED_PER_ADDED_REMOVAL);
-    return with(clock.pausingSearch(search.passed / PASSED_PER_MILLISECOND_OF_PAUSE))
+                        < REMOVALS_PER_BLOCK + search.skipped / SKIPPED_PER_ADDED_REMOVAL);
+    return with(clock.pausingSearch(search.skipped / SKIPPED_PER_MILLISECOND_OF_PAUSE))
         .remove(store, search.found);
   }
 
@@ -211,7 +211,7 @@ record StateExpiry(
     private final List<StateEntry> found = new ArrayList<>();
     private long bytes;
     private long packedBytes;
-    private int passed;
+    private int skipped;
 
     Search(long until, long regardlessOfClockUntil) {
       this.until = until;
@@ -229,7 +229,7 @@ record StateExpiry(
         bytes += entry.bytes();
         packedBytes += PendingTombstones.bytesOf(entry);
       } else {
-        passed++;
+        skipped++;
       }
       return true;
     }

@@ -8,7 +8,7 @@ record StateTimestamps(long latest, StateTimestamps earlier, int count) {
   static final StateTimestamps NONE = new StateTimestamps(-1, null, 0);
 
   /** The smallest sample whose median tolerates two incorrect timestamps. */
-  static final int FEW = 5;
+  static final int RECENT_RECORDS = 5;
 
   StateTimestamps plus(long timestamp) {
     return new StateTimestamps(timestamp, this, count + 1);
@@ -19,9 +19,9 @@ record StateTimestamps(long latest, StateTimestamps earlier, int count) {
     return sorted(count)[count / 4];
   }
 
-  /** The median timestamp of the last {@link #FEW} records. */
-  long medianOfFew() {
-    return sorted(FEW)[FEW / 2];
+  /** The median timestamp of the last {@link #RECENT_RECORDS} records. */
+  long recentMedian() {
+    return sorted(RECENT_RECORDS)[RECENT_RECORDS / 2];
   }
 
   private long[] sorted(int records) {

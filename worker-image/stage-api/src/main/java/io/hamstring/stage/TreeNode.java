@@ -104,7 +104,7 @@ final class TreeNode<E> {
    * Whether two leaves are known to have the same sort keys, because one was derived from the other
    * using only {@link #withElement}.
    */
-  boolean hasPlacesOf(TreeNode<E> other) {
+  boolean hasSameSortKeysAs(TreeNode<E> other) {
     return ranks == other.ranks;
   }
 

@@ -38,7 +38,7 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
 
   static <E> TreeOrder<E> byBytes(Function<E, byte[]> key) {
     return new TreeOrder<>(
-        (one, other) -> Arrays.compareUnsigned(key.apply(one), key.apply(other)),
+        (left, right) -> Arrays.compareUnsigned(key.apply(left), key.apply(right)),
         key,
         (element, skipped) -> eightBytes(key.apply(element), skipped));
   }

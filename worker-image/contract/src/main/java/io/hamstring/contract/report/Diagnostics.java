@@ -36,11 +36,13 @@ public record Diagnostics(
   /** Replaces missing values with empty ones. */
   public Diagnostics {
     problems =
-        problems == null ? List.of() : problems.stream().filter(one -> one.kind() != null).toList();
+        problems == null
+            ? List.of()
+            : problems.stream().filter(problem -> problem.kind() != null).toList();
     offsetJumps =
         offsetJumps == null
             ? List.of()
-            : offsetJumps.stream().filter(one -> one.kind() != null).toList();
+            : offsetJumps.stream().filter(jump -> jump.kind() != null).toList();
     recordAgeMax = recordAgeMax == null ? Duration.ZERO : recordAgeMax;
     warnings = warnings == null ? List.of() : warnings.stream().filter(Objects::nonNull).toList();
   }
@@ -107,6 +109,6 @@ public record Diagnostics(
 
   /** The current problem of this kind, if there is one. */
   public Optional<WorkerProblem> problem(WorkerProblem.Kind kind) {
-    return problems.stream().filter(one -> one.kind() == kind).findFirst();
+    return problems.stream().filter(problem -> problem.kind() == kind).findFirst();
   }
 }

@@ -28,7 +28,9 @@ public record FailedRecord(String partition, long offset) {
   public static String describeTimeout(Duration limit, Optional<FailedRecord> stuck) {
     return "has committed no record within "
         + DurationFormat.format(limit)
-        + stuck.map(one -> " at offset %s of %s".formatted(one.offset, one.partition)).orElse("");
+        + stuck
+            .map(record -> " at offset %s of %s".formatted(record.offset, record.partition))
+            .orElse("");
   }
 
   /** Whether the report shows a committed offset past this record. */

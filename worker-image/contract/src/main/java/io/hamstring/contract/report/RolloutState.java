@@ -79,8 +79,9 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   public static RolloutState read(UnaryOperator<String> entries) {
     var flagged = new EnumMap<>(FLAGS);
     flagged.replaceAll((flag, key) -> entries.apply(key).strip());
-    var version = flagged.values().stream().filter(one -> !one.isEmpty()).findFirst().orElse("");
-    flagged.values().removeIf(one -> one.isEmpty() || !one.equals(version));
+    var version =
+        flagged.values().stream().filter(value -> !value.isEmpty()).findFirst().orElse("");
+    flagged.values().removeIf(value -> value.isEmpty() || !value.equals(version));
     long seconds = number(entries.apply(TRIAL_SECONDS));
     return new RolloutState(
         entries.apply(ACCEPTED).strip(),
@@ -113,7 +114,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
 
   private static String entry(Map<String, Long> offsets) {
     return offsets.entrySet().stream()
-        .map(one -> one.getKey() + "@" + one.getValue())
+        .map(offset -> offset.getKey() + "@" + offset.getValue())
         .sorted()
         .collect(Collectors.joining("\n"));
   }

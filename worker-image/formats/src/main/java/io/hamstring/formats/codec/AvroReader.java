@@ -198,8 +198,8 @@ final class AvroReader {
 
   private static byte[] utf8(BinaryDecoder avro) throws IOException {
     var bytes = bytes(avro);
-    for (byte one : bytes) {
-      if (one < 0) {
+    for (byte next : bytes) {
+      if (next < 0) {
         requireUtf8(bytes);
         break;
       }

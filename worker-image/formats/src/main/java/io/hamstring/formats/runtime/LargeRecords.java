@@ -25,7 +25,7 @@ public final class LargeRecords {
   /** The heap required per maximum-size record. A default pod has room for one. */
   private static final long HEAP_PER_RECORD = 200L << 20;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final int capacity;
   private final Semaphore jsonBytes;
@@ -66,7 +66,7 @@ public final class LargeRecords {
    */
   public Turn toProcess(int bytes) throws InterruptedException, ProcessorUnavailableException {
     int share = Math.min(bytes, capacity);
-    if (!jsonBytes.tryAcquire(share, PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
+    if (!jsonBytes.tryAcquire(share, PERMIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new ProcessorUnavailableException(
           "a record of more than 1 MiB as JSON waits until the stage has finished other large records; raise the memory limit of the workers to process more of them at once",
           null);

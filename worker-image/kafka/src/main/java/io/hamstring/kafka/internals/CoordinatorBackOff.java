@@ -28,7 +28,7 @@ public final class CoordinatorBackOff {
    * Each pause is the sum of all earlier pauses divided by this value, which bounds the added
    * delay.
    */
-  private static final int PART_OF_WAIT = 8;
+  private static final int WAIT_DIVISOR = 8;
 
   /** The longest pause, equal to the client's default {@code retry.backoff.ms}. */
   private static final long MAX_MILLIS = 100;
@@ -65,7 +65,7 @@ public final class CoordinatorBackOff {
 
   /** The next pause in milliseconds. It is never shorter than the configured one. */
   long nextPause(long configured) {
-    long pause = Math.max(configured, Math.min(waitedMillis.get() / PART_OF_WAIT, MAX_MILLIS));
+    long pause = Math.max(configured, Math.min(waitedMillis.get() / WAIT_DIVISOR, MAX_MILLIS));
     waitedMillis.addAndGet(pause);
     return pause;
   }

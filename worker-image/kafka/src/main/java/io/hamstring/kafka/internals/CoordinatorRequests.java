@@ -93,7 +93,9 @@ public final class CoordinatorRequests {
 
   public void addPartitions(Producer producer, Set<Partition> partitions) {
     var names =
-        partitions.stream().map(one -> new TopicPartition(one.topic(), one.number())).toList();
+        partitions.stream()
+            .map(partition -> new TopicPartition(partition.topic(), partition.number()))
+            .toList();
     var request =
         AddPartitionsToTxnRequest.Builder.forClient(
                 transactionalId, producer.id, producer.epoch, names)

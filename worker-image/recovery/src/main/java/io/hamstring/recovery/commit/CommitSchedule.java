@@ -63,7 +63,7 @@ final class CommitSchedule {
 
   /** Whether the pending batches should wait for more batches before a transaction starts. */
   boolean delaysBatches(long now) {
-    return nanosUntilStart(now) > 0 && !hasBacklog() && !isAwaited();
+    return nanosUntilStart(now) > 0 && !hasBacklog() && !isCommitUrgent();
   }
 
   /** The time until the next transaction starts; 0 if it is due or no batch is pending. */
@@ -93,7 +93,7 @@ final class CommitSchedule {
     if (pending.first() == null) {
       return;
     }
-    long wait = isAwaited() ? 0 : nanosUntilDue(now);
+    long wait = isCommitUrgent() ? 0 : nanosUntilDue(now);
     if (wait > 0) {
       next.linger.until(now + wait, !hasBacklog());
     }
@@ -113,7 +113,7 @@ final class CommitSchedule {
   }
 
   void updateLinger(Transaction transaction, long now) {
-    if (transaction.isOpen() && !isAwaited()) {
+    if (transaction.isOpen() && !isCommitUrgent()) {
       transaction.linger.update(
           !partitions.settings.hasKeyLanes()
               && partitions.all().stream().anyMatch(state -> state.load().runningCalls() > 0),
@@ -136,7 +136,7 @@ final class CommitSchedule {
   }
 
   /** Whether delaying the next commit would block progress, rather than only add latency. */
-  private boolean isAwaited() {
+  private boolean isCommitUrgent() {
     if (isMemoryFull || partitions.scheduler.intake() != Intake.ALL) {
       return true;
     }

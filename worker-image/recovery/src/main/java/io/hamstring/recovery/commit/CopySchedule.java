@@ -32,7 +32,7 @@ final class CopySchedule {
   private final Map<Partition, Pause> pauses = new HashMap<>();
 
   /** Whether a transaction with a slice has failed and nothing has been committed since. */
-  private boolean isRepeating;
+  private boolean isRetryingWithoutSlices;
 
   private int sliceDivisor = 1;
 
@@ -80,7 +80,7 @@ final class CopySchedule {
         return true;
       }
     }
-    return isRepeating;
+    return isRetryingWithoutSlices;
   }
 
   private Optional<byte[]> nextKey(PartitionState partition, long now) {
@@ -92,7 +92,7 @@ final class CopySchedule {
 
   void transactionEnded(Transaction ended, boolean isCommitted, boolean isThrottled, long now) {
     var copied = ended.changelogs.copied();
-    isRepeating = !isCommitted && (isRepeating || !copied.isEmpty());
+    isRetryingWithoutSlices = !isCommitted && (isRetryingWithoutSlices || !copied.isEmpty());
     if (isThrottled) {
       sliceDivisor = MAX_SLICE_DIVISOR;
     } else if (!copied.isEmpty()) {

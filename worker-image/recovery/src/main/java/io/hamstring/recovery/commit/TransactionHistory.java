@@ -46,7 +46,7 @@ final class TransactionHistory {
   /**
    * For each partition, an upper bound on the offsets of the records whose markers are unconfirmed.
    */
-  private final Map<Partition, Long> bounds = new HashMap<>();
+  private final Map<Partition, Long> uncheckedEnds = new HashMap<>();
 
   private long round;
 
@@ -73,7 +73,7 @@ final class TransactionHistory {
 
   void committed(Map<Partition, Long> written, Map<Partition, CommittedOffset> offsets) {
     committedOffsets = offsets;
-    bounds.clear();
+    uncheckedEnds.clear();
     lastCommits.put(GROUP_OFFSETS, new LastCommit(round, null));
     written.forEach(
         (partition, first) -> {
@@ -91,7 +91,7 @@ final class TransactionHistory {
 
   void failed(Failed transaction) {
     failed = transaction;
-    bounds.clear();
+    uncheckedEnds.clear();
   }
 
   /**
@@ -139,7 +139,7 @@ final class TransactionHistory {
    * last transaction.
    */
   boolean haveReadersPassed(Partition partition, Range range) {
-    return range.end() >= bounds.merge(partition, range.highWatermark(), Math::min);
+    return range.end() >= uncheckedEnds.merge(partition, range.highWatermark(), Math::min);
   }
 
   Failed failed() {

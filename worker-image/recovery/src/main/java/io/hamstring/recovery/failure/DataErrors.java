@@ -6,7 +6,7 @@ import java.util.Set;
 /** Recognizes the exceptions that malformed data causes, without depending on any parser. */
 final class DataErrors {
 
-  private static final Set<String> OF_JAVA =
+  private static final Set<String> JAVA_EXCEPTIONS =
       Set.of(
           "com.fasterxml.jackson.core.JsonProcessingException",
           "com.google.gson.stream.MalformedJsonException",
@@ -33,7 +33,7 @@ final class DataErrors {
    * Python's data errors, for older copies of {@code sidecar.py}, which report the exception type
    * but do not reject the record.
    */
-  private static final Set<String> OF_PYTHON =
+  private static final Set<String> PYTHON_EXCEPTIONS =
       Set.of(
           "AttributeError",
           "IndexError",
@@ -51,12 +51,12 @@ final class DataErrors {
   /** Whether the exception itself, ignoring its causes, indicates malformed data. */
   static boolean isDataError(Throwable thrown) {
     if (thrown instanceof RemoteFailure remote) {
-      return OF_PYTHON.contains(remote.remoteType());
+      return PYTHON_EXCEPTIONS.contains(remote.remoteType());
     }
     return FailureCause.classNames(thrown)
         .anyMatch(
             name ->
-                OF_JAVA.contains(name)
+                JAVA_EXCEPTIONS.contains(name)
                     || name.endsWith("ParseException")
                     || name.endsWith("ParsingException"));
   }

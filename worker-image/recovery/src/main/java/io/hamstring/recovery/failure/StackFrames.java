@@ -12,7 +12,7 @@ public final class StackFrames {
   private static final Pattern JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");
 
   /** The Hamstring packages that call the user's code or are called by it. */
-  private static final Pattern OURS =
+  private static final Pattern HAMSTRING =
       Pattern.compile("io\\.hamstring\\.(formats|jdbc|kafka|recovery|spring|stage)\\..*");
 
   private StackFrames() {}
@@ -35,9 +35,9 @@ public final class StackFrames {
     var frames =
         stack.stream()
             .filter(frame -> frame.getLineNumber() > 0 && !isInJdk(frame))
-            .dropWhile(StackFrames::isOurs)
+            .dropWhile(StackFrames::isInHamstring)
             .toList();
-    int called = (int) frames.stream().takeWhile(frame -> !isOurs(frame)).count();
+    int called = (int) frames.stream().takeWhile(frame -> !isInHamstring(frame)).count();
     if (called == frames.size()) {
       return Optional.empty();
     }
@@ -55,8 +55,8 @@ public final class StackFrames {
     return JDK.matcher(frame.getClassName()).matches();
   }
 
-  private static boolean isOurs(StackTraceElement frame) {
-    return OURS.matcher(frame.getClassName()).matches();
+  private static boolean isInHamstring(StackTraceElement frame) {
+    return HAMSTRING.matcher(frame.getClassName()).matches();
   }
 
   /** The first two segments of the frame's package name. */

@@ -44,7 +44,7 @@ record StageCaller(
   /**
    * A call starts no further batch after this time, so that other partitions can use the thread.
    */
-  private static final long TURN_NANOS = 20_000_000;
+  private static final long TIME_SLICE_NANOS = 20_000_000;
 
   /** A call continues with its next batch only if the previous batch took less than this. */
   private static final long QUICK_BATCH_NANOS = 5_000_000;
@@ -86,7 +86,8 @@ record StageCaller(
       long now = context.nanos();
       to = from + last.records();
       boolean hasPassed = passesRejections ? last.failure() == null : last.isClean();
-      boolean hasTime = now - startedAt < TURN_NANOS && now - batchStartedAt < QUICK_BATCH_NANOS;
+      boolean hasTime =
+          now - startedAt < TIME_SLICE_NANOS && now - batchStartedAt < QUICK_BATCH_NANOS;
       boolean mayContinue = to < all.size() && hasPassed && hasTime;
       bytes += last.outputBytes();
       boolean isFull = bytes >= maxOutputBytes;
@@ -225,7 +226,7 @@ record StageCaller(
       JoinedResult earlier, int earlierRecords, Attempt last, boolean hasPassed, long lastNanos) {
     int records = earlierRecords + last.records();
     long quickNanos = QUICK_BATCH_NANOS * Math.max(1, last.records() / settings.batchSize());
-    if (hasPassed && isSeries(records) && lastNanos < quickNanos) {
+    if (hasPassed && spansSeveralBatches(records) && lastNanos < quickNanos) {
       var result = earlier == null ? last.result() : earlier.add(last.result()).build();
       var all = new CallOutcome.Part(records, result, true);
       return new CallOutcome(List.of(all), null, 0, true, lastNanos);
@@ -250,7 +251,7 @@ record StageCaller(
     return new CallOutcome(parts, last.failure(), last.failedRecords(), isReady, lastNanos);
   }
 
-  private boolean isSeries(int records) {
+  private boolean spansSeveralBatches(int records) {
     return records / 2 >= settings.batchSize();
   }
 

@@ -48,10 +48,10 @@ public final class Revocation {
   private final Committer committer;
   private final RecoveryRunner recoveryRunner;
   private final Processing processing;
-  private final Runnable showsLife;
+  private final Runnable signalLiveness;
 
   /**
-   * @param showsLife called periodically to signal liveness during a handover
+   * @param signalLiveness called periodically to signal liveness during a handover
    */
   public Revocation(
       Timeouts timeouts,
@@ -63,7 +63,7 @@ public final class Revocation {
       Committer committer,
       RecoveryRunner recoveryRunner,
       Processing processing,
-      Runnable showsLife) {
+      Runnable signalLiveness) {
     var limit = timeouts.maxPollInterval().dividedBy(POLL_INTERVAL_DIVISOR);
     this.callWait = Collections.min(List.of(MAX_CALL_WAIT, limit));
     this.leaveTimeout = Collections.min(List.of(timeouts.shutdown(), limit));
@@ -76,7 +76,7 @@ public final class Revocation {
     this.committer = committer;
     this.recoveryRunner = recoveryRunner;
     this.processing = processing;
-    this.showsLife = showsLife;
+    this.signalLiveness = signalLiveness;
   }
 
   void handOver(Set<Partition> revoked) {
@@ -196,6 +196,6 @@ public final class Revocation {
 
   private void awaitEvent() {
     context.awaitEvent(STEP).ifPresent(Runnable::run);
-    showsLife.run();
+    signalLiveness.run();
   }
 }

@@ -232,7 +232,7 @@ public final class FailureHistory {
   public void retryNow(long offset, long now) {
     Optional.ofNullable(records.get(offset))
         .filter(failing -> failing.crashes() == 0)
-        .ifPresent(one -> one.cancelDelay(now));
+        .ifPresent(failing -> failing.cancelDelay(now));
   }
 
   void unblocked() {

@@ -102,7 +102,8 @@ public final class GivenUpSeries {
     if (limit == 0 || givenUp.isEmpty()) {
       return new Counts(0, 0);
     }
-    var offsets = givenUp.stream().map(one -> one.record().offset()).collect(Collectors.toSet());
+    var offsets =
+        givenUp.stream().map(failure -> failure.record().offset()).collect(Collectors.toSet());
     int count = before;
     int highest = 0;
     for (var record : batch.records()) {

@@ -40,7 +40,7 @@ final class Lanes {
   private final PriorityQueue<Call> ready =
       new PriorityQueue<>(Comparator.comparingLong(call -> call.number));
   private final PriorityQueue<Call> backingOff =
-      new PriorityQueue<>((one, other) -> Long.signum(one.retryAt - other.retryAt));
+      new PriorityQueue<>((left, right) -> Long.signum(left.retryAt - right.retryAt));
   private final Map<String, Call> lastOfLane = new HashMap<>();
 
   /**

@@ -15,7 +15,7 @@ record MemoryShortage(long bytes, boolean isUrgent) {
    * Expired entries are removed early to keep the budget divided by this value free, so that
    * partitions do not block.
    */
-  private static final int RESERVE_PART = 16;
+  private static final int RESERVE_DIVISOR = 16;
 
   /** The maximum bytes freed per step, so that the step's tombstones fit in one transaction. */
   private static final long BYTES_PER_STEP = 1 << 20;
@@ -25,7 +25,7 @@ record MemoryShortage(long bytes, boolean isUrgent) {
    */
   static MemoryShortage of(long budget, long used, long awaited) {
     return new MemoryShortage(
-        Math.max(budget / RESERVE_PART, awaited) - (budget - used), awaited > 0);
+        Math.max(budget / RESERVE_DIVISOR, awaited) - (budget - used), awaited > 0);
   }
 
   boolean exists() {

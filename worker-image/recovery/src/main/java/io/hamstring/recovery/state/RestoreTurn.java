@@ -26,7 +26,7 @@ final class RestoreTurn {
    * A single scan can exceed the budget by the budget divided by this value, for entries that later
    * tombstones delete.
    */
-  private static final int SPARE_PART = 8;
+  private static final int SPARE_DIVISOR = 8;
 
   private final Map<Partition, ChangelogScan> scans = new TreeMap<>();
   private final Map<Partition, Cursor> cursors = new TreeMap<>();
@@ -90,7 +90,7 @@ final class RestoreTurn {
       outcomes.put(changelog, new ChangelogScan.Finished(topic, null, null, null));
     } else {
       long room = scan.request.needsValues() ? freeBytes : budget;
-      scan.continueIn(topic, new LatestChanges.Room(room, budget / SPARE_PART, dropsExpired));
+      scan.continueIn(topic, new LatestChanges.Room(room, budget / SPARE_DIVISOR, dropsExpired));
       cursors.put(changelog, new Cursor(scan.position(), entry -> add(scan, entry)));
     }
   }
@@ -149,7 +149,8 @@ final class RestoreTurn {
     try {
       var results = reader.read(cursors, () -> othersWait);
       boolean hasAnyAdvanced =
-          results.entrySet().stream().anyMatch(one -> hasAdvanced(one.getKey(), one.getValue()));
+          results.entrySet().stream()
+              .anyMatch(entry -> hasAdvanced(entry.getKey(), entry.getValue()));
       results.forEach(
           (changelog, result) ->
               outcomes.put(changelog, outcomeOf(changelog, result, hasAnyAdvanced)));
@@ -166,16 +167,16 @@ final class RestoreTurn {
   }
 
   private boolean add(ChangelogScan scan, ChangelogReader.Entry entry) {
-    if (isCrowded()) {
+    if (isSharedMemoryFull()) {
       return false;
     }
     long before = scan.bytes();
     boolean mayFit = scan.add(entry);
     usedBytes += scan.bytes() - before;
-    return mayFit && !isCrowded();
+    return mayFit && !isSharedMemoryFull();
   }
 
-  private boolean isCrowded() {
+  private boolean isSharedMemoryFull() {
     return scans.size() > 1 && usedBytes > freeBytes;
   }
 
@@ -189,7 +190,7 @@ final class RestoreTurn {
     if (!(result instanceof Progress progress)) {
       return new ChangelogScan.Failed(((ChangelogReader.Failure) result).cause());
     }
-    if (isCrowded() && progress.stop() != Stop.END) {
+    if (isSharedMemoryFull() && progress.stop() != Stop.END) {
       return new ChangelogScan.Separated();
     }
     boolean hasAdvanced = hasAdvanced(changelog, progress);

@@ -42,10 +42,12 @@ final class KnownBadRecords {
    */
   void update(WorkerReport report, Set<String> blockedRecords, boolean runsProvenCode) {
     int length = deadLetterTopic != null || runsProvenCode ? RANGE_LENGTH : 1;
-    for (var one : report.partitions()) {
-      if (RolloutState.recordId(one).filter(blockedRecords::contains).isPresent()) {
-        long start = one.waiting().offset();
-        ranges.put(new Partition(one.topic(), one.partition()), new Range(start, start + length));
+    for (var partition : report.partitions()) {
+      if (RolloutState.recordId(partition).filter(blockedRecords::contains).isPresent()) {
+        long start = partition.waiting().offset();
+        ranges.put(
+            new Partition(partition.topic(), partition.partition()),
+            new Range(start, start + length));
       }
     }
   }
