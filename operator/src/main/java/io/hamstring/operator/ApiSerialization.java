@@ -11,11 +11,11 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Reads the API server's answers as {@link StoredJson}.
+ * Reads API server responses as {@link StoredJson}.
  *
- * <p>An answer can still be unreadable, for example under another CRD. JOSDK 5.2.3 ends a watch for
- * good if an exception of Jackson is among the causes of its failure. The exceptions of this class
- * have no cause, so the informer lists again until it succeeds.
+ * <p>A response can still be unreadable, for example under another CRD. JOSDK 5.2.3 stops a watch
+ * permanently if a Jackson exception is among the causes of its failure. The exceptions of this
+ * class have no cause, so the informer retries the list request until it succeeds.
  */
 final class ApiSerialization extends KubernetesSerialization {
 
@@ -26,11 +26,11 @@ final class ApiSerialization extends KubernetesSerialization {
   @Override
   protected void configureMapper(ObjectMapper mapper) {
     super.configureMapper(mapper);
-    // The module that comes last wins.
+    // The module that is registered last takes precedence.
     mapper.registerModule(new SimpleModule().addDeserializer(Integer.class, new LenientInteger()));
   }
 
-  /** The other methods of this name call this one. */
+  /** The other {@code unmarshal} overloads delegate to this one. */
   @Override
   public <T> T unmarshal(InputStream answer, TypeReference<T> type) {
     try (answer) {
@@ -43,7 +43,7 @@ final class ApiSerialization extends KubernetesSerialization {
     }
   }
 
-  /** A watch calls this for an event that it could not read at first. */
+  /** A watch falls back to this method for an event that it could not deserialize directly. */
   @Override
   public <T> T convertValue(Object value, Class<T> type) {
     try {

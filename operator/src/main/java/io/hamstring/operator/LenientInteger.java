@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import io.fabric8.kubernetes.model.jackson.GoIntegerDeserializer;
 import java.io.IOException;
 
-/** Reads an integer that needs more than 32 bits as missing, because a status can have 64. */
+/**
+ * Reads an integer that does not fit in 32 bits as null, because the status can store 64-bit
+ * values.
+ */
 final class LenientInteger extends GoIntegerDeserializer {
 
   private static final long serialVersionUID = 1L;

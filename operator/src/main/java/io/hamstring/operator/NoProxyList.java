@@ -15,7 +15,9 @@ final class NoProxyList {
 
   private NoProxyList() {}
 
-  /** The client compares the end of the host name, so an empty entry matches all hosts. */
+  /**
+   * The fabric8 client matches entries as host name suffixes, so an empty entry matches all hosts.
+   */
   static String[] forClient(String... entries) {
     return Stream.of(entries)
         .filter(entry -> entry.isEmpty() || !entry.isBlank())

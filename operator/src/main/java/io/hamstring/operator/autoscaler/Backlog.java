@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The partitions whose records wait because the workers are busy: commits continue, but have not
- * reached an old record. Lag alone does not show that, because a record also waits for its batch to
- * fill, or for another attempt.
+ * The partitions that lag because the workers are saturated: commits continue, but have not reached
+ * an old record. Lag alone does not show saturation, because a record also waits for its batch to
+ * fill or for a retry.
  */
 record Backlog(BacklogHistory history, List<Partition> partitions, Duration window) {
 
@@ -28,8 +28,8 @@ record Backlog(BacklogHistory history, List<Partition> partitions, Duration wind
   }
 
   /**
-   * The flow of the whole stage during the backlog, for at most the window. Empty if commits have
-   * only just begun, as after a block, or have stopped.
+   * The whole stage's record flow since the backlog began, limited to the window. Empty if commits
+   * have stopped, or have only just begun, as they do after a partition is unblocked.
    */
   Optional<Flow> flow() {
     return partitions.stream()

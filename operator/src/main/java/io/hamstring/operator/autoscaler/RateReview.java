@@ -6,15 +6,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides when the autoscaler forgets the measured rate of a worker and tries fewer workers. Only a
- * backlog shows that rate, so a low rate from an incident would otherwise never be corrected. A
- * failed try causes a short backlog, so the pauses between tries grow. Its JSON is part of {@code
- * status.memory}.
+ * Decides when the autoscaler discards the measured per-worker rate and tries fewer workers. The
+ * rate can be measured only during a backlog, so a low rate from an incident would otherwise never
+ * be corrected. A failed attempt causes a short backlog, so attempts back off. This record is
+ * stored as JSON in {@code status.memory}.
  *
- * @param usualRate the best rate that a worker has shown, or 0
- * @param tries how often the rate was forgotten since it was last usual
- * @param triedAt when workers were last removed on trial; null if not since the rate was forgotten
- * @param callMillis how long calls took then
+ * @param usualRate the highest per-worker rate observed, or 0
+ * @param tries how often the rate was discarded since it was last at its usual level
+ * @param triedAt when workers were last removed as an attempt; null if none were removed since the
+ *     rate was discarded
+ * @param callMillis the duration of the stage's calls at {@code triedAt}
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record RateReview(double usualRate, int tries, Instant triedAt, long callMillis) {
@@ -22,14 +23,14 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   static final RateReview NONE = new RateReview(0, 0, null, 0);
 
   /**
-   * The share of the usual rate below which a rate counts as slow. Below it, an incident is more
-   * likely than an error of measurement.
+   * The fraction of the usual rate below which a rate counts as slow. Such a drop is more likely an
+   * incident than a measurement error.
    */
   private static final double SLOW = 0.8;
 
   /**
-   * The pause after each number of tries, in multiples of the autoscaler's scale-down delay. By
-   * default, these are no pause, 20 minutes, three hours and a day.
+   * The backoff, indexed by the number of attempts, in multiples of the autoscaler's scale-down
+   * delay. By default, these are no pause, 20 minutes, three hours and a day.
    */
   private static final List<Integer> PAUSES = List.of(0, 4, 36, 288);
 
@@ -47,9 +48,9 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   }
 
   /**
-   * The review after the autoscaler has forgotten this rate. It keeps the usual rate only during an
-   * incident. A rate that stays slow through all tries is no incident, unless calls have become
-   * quicker.
+   * Returns the review after the autoscaler has discarded {@code rate}. The usual rate is kept only
+   * during an incident. A rate that stays slow through all attempts is not an incident, unless
+   * calls have become faster.
    */
   RateReview forgetting(double rate, Duration callTime) {
     boolean isIncident = isSlow(rate) && (tries < DAILY || areQuicker(callTime));
@@ -65,7 +66,10 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
     return triedAt != null && now.isBefore(triedAt.plus(time));
   }
 
-  /** The review after each worker has shown at least this rate while the stage had no backlog. */
+  /**
+   * Returns the review after the workers have each processed at least {@code rate} without a
+   * backlog.
+   */
   RateReview shown(double rate, boolean isAtMinimum) {
     boolean isOver = isAtMinimum || !isSlow(rate);
     return new RateReview(Math.max(usualRate, rate), isOver ? 0 : tries, triedAt, callMillis);

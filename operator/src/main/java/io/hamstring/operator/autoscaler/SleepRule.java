@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
- * Decides when a stage with {@code minReplicas: 0} asks to sleep, and when it wakes. It sleeps only
- * while each committed offset is known to be the end of its log. Workers also commit the offsets of
- * transaction markers and of empty partitions, so the comparison is exact.
+ * Decides when a stage with {@code minReplicas: 0} scales to zero (sleeps), and when it wakes. The
+ * stage sleeps only while every committed offset is known to equal its log end offset. Workers also
+ * commit offsets past transaction markers and for empty partitions, so the comparison is exact.
  *
- * @param latest empty until the stage has been polled
+ * @param latest the latest observation; empty until the stage has been polled
  */
 public record SleepRule(
     StageKey stage,
@@ -44,7 +44,10 @@ public record SleepRule(
   private static final String NEEDS_WORKER =
       "a problem, a rollout, a replay or a drain requires a worker";
 
-  /** The next decision. Unless the stage then sleeps or wakes, the load decides afterwards. */
+  /**
+   * Returns the next decision. If the stage is then neither asleep nor waking, the caller goes on
+   * to scale it by load.
+   */
   public ScalingDecision decide(ScalingDecision before) {
     if (before.isAsleep()) {
       return whileAsleep(before);
@@ -58,7 +61,8 @@ public record SleepRule(
       return before.with(null);
     }
     var seen = latest.orElseThrow();
-    // A worker can finish a record between two polls, so the ends must not move either.
+    // A worker can process a record between two polls, so the log end offsets must not change
+    // either.
     long ends = seen.partitions().values().stream().mapToLong(one -> one.logEnd().value()).sum();
     var idle = before.idle();
     if (idle == null || idle.logEndSum() != ends) {
@@ -69,7 +73,9 @@ public record SleepRule(
         : before;
   }
 
-  /** Adds to the message of a stage with workers when it will sleep, or what prevents that. */
+  /**
+   * Appends to the scaling message of an awake stage when it will sleep, or what keeps it awake.
+   */
   ScalingDecision withOutlook(ScalingDecision awake) {
     var outlook =
         switch (need) {

@@ -5,7 +5,7 @@ public sealed interface StateDemand {
 
   StateDemand NONE = new Measured(0, "the stage is stateless");
 
-  /** The fewest workers for a stage that has {@code current} workers now. */
+  /** The minimum worker count for a stage that now has {@code current} workers. */
   default int workers(int current) {
     return current;
   }
@@ -13,7 +13,7 @@ public sealed interface StateDemand {
   /** Explains {@link #workers} in a scaling message. */
   String reason();
 
-  /** The state fits in this many workers, whichever partitions each is assigned. */
+  /** The state fits in {@code required} workers, regardless of the partition assignment. */
   record Measured(int required, String reason) implements StateDemand {
     @Override
     public int workers(int current) {

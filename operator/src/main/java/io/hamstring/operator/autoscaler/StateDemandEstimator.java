@@ -35,7 +35,9 @@ final class StateDemandEstimator {
   }
 
   /**
-   * @param steadySince a time since which the group has had all its workers and the same
+   * Estimates how many workers the stage's state requires.
+   *
+   * @param steadySince a time since which the consumer group has had all its workers and the same
    *     assignment; empty if it has changed recently
    */
   StateDemand estimate(ScalingDecision before, Optional<Instant> steadySince) {
@@ -94,8 +96,9 @@ final class StateDemandEstimator {
   }
 
   /**
-   * Whether the worker is at the warning level, and its largest store alone is not. A stage that
-   * bounds its own state never warns, and would fill any number of workers.
+   * Whether the worker's state memory is at the warning level, but its largest store alone is not.
+   * A stage that bounds its own state is excluded: it never warns, and would fill any number of
+   * workers.
    */
   private static boolean canSpreadBelowWarning(WorkerStateMemory worker) {
     long largest = storeSizes(worker).max(Comparator.naturalOrder()).orElse(0L);
@@ -134,7 +137,10 @@ final class StateDemandEstimator {
     return silent.findFirst().or(unowned::findFirst).or(restoring::findFirst);
   }
 
-  /** Older workers reveal an unfinished restore only by reporting a wait. */
+  /**
+   * The worker's partitions whose state is not restored yet. Older workers do not list their
+   * stores, so they reveal an unfinished restore only by reporting that the partition is waiting.
+   */
   private static Stream<PartitionReport> withoutStore(WorkerObservation worker) {
     var owned = worker.report().partitions().stream();
     var usage = worker.extensions().stateUsage();
@@ -159,7 +165,10 @@ final class StateDemandEstimator {
     return partition.waiting() != null && partition.waiting().cause() == cause;
   }
 
-  /** The fewest workers with which none can reach the level at which the warning clears. */
+  /**
+   * Finds the minimum worker count at which no assignment can fill a worker's state memory to
+   * {@link StateUsage#CLEAR_PERCENT}.
+   */
   private StateDemand measured(int current) {
     var owners =
         reporting.stream()
@@ -191,7 +200,9 @@ final class StateDemandEstimator {
     return new Measured(1, "the state fits in one worker");
   }
 
-  /** In the worst case, the total of an older worker belongs to a single store. */
+  /**
+   * Older workers report only their total state size, which in the worst case is a single store.
+   */
   private static Stream<Long> storeSizes(WorkerStateMemory worker) {
     return worker
         .usage()

@@ -1,6 +1,6 @@
 package io.hamstring.operator.autoscaler;
 
-/** Whether a stage needs a worker for another reason than its offsets. */
+/** Whether a stage requires a worker for a reason other than its offsets. */
 public enum WorkerNeed {
   NONE,
   /**
@@ -8,6 +8,9 @@ public enum WorkerNeed {
    * applied.
    */
   KEEP,
-  /** The stage needs a worker for another problem, a replay, a drain or an unfinished rollout. */
+  /**
+   * The stage requires a worker because of any other problem, a replay, a drain or an unfinished
+   * rollout.
+   */
   START
 }

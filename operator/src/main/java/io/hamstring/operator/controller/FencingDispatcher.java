@@ -9,7 +9,10 @@ import io.hamstring.operator.standby.runtime.StandbyController;
 import io.hamstring.operator.status.EventRecorder;
 import io.hamstring.operator.status.PipelineMetrics;
 
-/** Passes on the results of fencing. A takeover waits for no supervisor. */
+/**
+ * Forwards fencing results to the standby controller, the pipeline's supervisor, the metrics and
+ * Events. A standby takeover does not wait for the supervisor.
+ */
 public final class FencingDispatcher implements FencingListener {
 
   private final Supervisors supervisors;

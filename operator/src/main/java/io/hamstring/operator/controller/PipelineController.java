@@ -60,7 +60,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Creates and connects the parts that manage pipelines, and stops their threads. */
+/** Creates and connects the components that manage pipelines, and stops their threads. */
 public final class PipelineController
     implements HamstringPipelineReconciler.Host, PipelineSupervisor.SharedServices, AutoCloseable {
 
@@ -149,7 +149,7 @@ public final class PipelineController
     return reconciler;
   }
 
-  /** The pipelines that may have these exclusive names, each with the spec that uses them. */
+  /** The pipelines that may own any of these exclusive names, each with its effective spec. */
   public Stream<HamstringPipeline> ownersOfNames(Set<String> wanted) {
     return storedNames.candidatesFor(wanted).stream()
         .flatMap(resource -> AppliedSpec.withEffectiveSpec(resource).stream());
@@ -160,10 +160,11 @@ public final class PipelineController
   }
 
   /**
-   * Lets the metrics say which pipelines are not judged yet. No pipeline is reconciled until its
-   * namespace is listed, and no topic grows until all are.
+   * Lets the metrics report which pipelines have not been evaluated yet. A pipeline is not
+   * reconciled until its namespace has been listed, and no topic gets more partitions until all
+   * namespaces have been listed.
    *
-   * @param unlistedNamespaces has a value only while this operator leads
+   * @param unlistedNamespaces has a value only while this operator is the leader
    */
   public void reportCoverage(Supplier<Optional<Set<String>>> unlistedNamespaces) {
     this.unlistedNamespaces = unlistedNamespaces;
@@ -199,7 +200,7 @@ public final class PipelineController
   @Override
   public PipelineSupervisor supervisorOf(HamstringPipeline resource) {
     var supervisor = supervisors.open(resource, key -> newSupervisor(key, resource));
-    // The event of the deletion may have come before the supervisor existed.
+    // The delete event may have arrived before the supervisor existed.
     pipelines.forgetIfGone(supervisor.key());
     return supervisor;
   }
@@ -240,7 +241,7 @@ public final class PipelineController
 
   private void forget(PipelineKey pipeline) {
     if (!supervisors.close(pipeline)) {
-      // It may have been a rival before its first reconciliation.
+      // A pipeline can be part of a name conflict before its first reconciliation.
       conflicts.forget(pipeline);
     }
   }

@@ -8,7 +8,9 @@ import io.hamstring.operator.stage.runtime.PipelineApplier;
 import io.hamstring.operator.stage.runtime.PipelinePlanner;
 import io.hamstring.operator.statuspage.TakeoverHistory;
 
-/** The parts that work for one pipeline. What they remember ends with its supervisor. */
+/**
+ * The per-pipeline components. Their in-memory state is discarded with the pipeline's supervisor.
+ */
 record PipelineParts(
     GroupChanges groupChanges,
     DrainPlanner drain,

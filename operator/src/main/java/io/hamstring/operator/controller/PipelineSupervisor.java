@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Owns all that the operator knows about one pipeline. It observes what was applied last, keeps the
- * status up to date, and asks for a reconciliation when the plan of a stage changes or a drain
- * ends. No method waits for a server.
+ * Owns the operator's in-memory state for one pipeline. It monitors the last applied spec, keeps
+ * the status up to date, and requests a reconciliation when a stage's plan changes or a drain
+ * finishes. No method blocks on a remote call.
  */
 public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoCloseable {
 
@@ -38,22 +38,24 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
   private volatile PipelineState state;
   private volatile boolean isClosed;
 
-  /** The threads and clients that work for all pipelines. */
+  /** The threads and clients shared by all pipelines. */
   public interface SharedServices {
 
-    /** Polls the running pipeline, fences its dead workers and assigns roles. */
+    /**
+     * Polls the running pipeline, fences its dead workers and assigns the active and standby roles.
+     */
     void watch(Pipeline running, ReconcileOutcome outcome);
 
-    /** Writes the status soon, if it has changed. */
+    /** Schedules a status write, which is skipped if the status is unchanged. */
     void updateStatus(StatusUpdater.StateOwner owner);
 
-    /** Takes the next steps of the replays soon. */
+    /** Schedules the next step of the pipeline's replays. */
     void advanceReplays(PipelineSupervisor supervisor);
 
-    /** Reconciles the pipeline soon. */
+    /** Schedules a reconciliation of the pipeline. */
     void requestReconcile(PipelineKey pipeline);
 
-    /** Ends all work for the pipeline and releases what it holds; may be repeated. */
+    /** Stops all work for the pipeline and releases what it holds. Idempotent. */
     void release(PipelineKey pipeline);
   }
 
@@ -90,7 +92,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     return plan == null ? Optional.of("the stage is not applied yet") : plan.unfinishedRollout();
   }
 
-  /** The spec that this operator or an earlier one applied last. */
+  /** The spec that was last applied, by this operator process or a previous one. */
   Optional<AppliedSpec> appliedSpec(HamstringPipeline resource) {
     var known = state;
     return known == null
@@ -98,12 +100,14 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         : Optional.ofNullable(known.outcome().appliedSpec());
   }
 
-  /** The pipeline with the numbers of workers that the autoscaler asks for. */
+  /** Returns the pipeline with the worker counts that the autoscaler requests. */
   Pipeline withScaling(HamstringPipeline resource, Pipeline pipeline) {
     return scalingOf(resource, pipeline).applyTo(pipeline);
   }
 
-  /** The plan of the last poll, or before it the plan of an earlier operator. */
+  /**
+   * The scaling plan from the last poll or, before the first poll, the plan stored in the status.
+   */
   private ScalingPlan scalingOf(HamstringPipeline resource, Pipeline pipeline) {
     var known = state;
     return known != null && known.pipeline().isPresent()
@@ -130,7 +134,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         return;
       }
     }
-    // The reconciliation may have taken names and Secrets after the deletion.
+    // A reconciliation that raced with the deletion may have claimed names and watched Secrets.
     services.release(key);
   }
 
@@ -141,7 +145,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     continueReplays();
   }
 
-  /** A Deployment reports other numbers of workers. */
+  /** Called when the replica counts in the status of a worker Deployment change. */
   void onWorkersChanged() {
     reconcileIf(this::evaluate);
   }
@@ -181,7 +185,8 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         || parts.drain().isActive()) {
       return WorkerNeed.START;
     }
-    // The end of a problem may need a worker's report. A short outage must not wake a whole fleet.
+    // Clearing a problem may require a worker's report. The exception is an unreachable Kafka
+    // cluster, because a short outage must not wake all sleeping stages.
     var problems = known.conditions().activeSymptoms().getOrDefault(stage, Map.of()).keySet();
     if (problems.stream().anyMatch(type -> type != SymptomType.KAFKA_UNREACHABLE)) {
       return WorkerNeed.START;
@@ -191,7 +196,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
 
   private boolean hasDrained() {
     var known = state;
-    // Before an edit is applied, the earlier stages still write to their topics.
+    // Until an edit is applied, the previous spec's stages still write to their topics.
     return known != null
         && known.outcome().isApplied()
         && parts.drain().onPolled(known.outcome().runningPipeline());
@@ -222,7 +227,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     }
   }
 
-  /** Ends the supervision. Afterwards the operator has nothing of the pipeline. */
+  /** Stops supervising the pipeline and releases everything that the operator holds for it. */
   @Override
   public void close() {
     synchronized (this) {

@@ -14,9 +14,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Passes the result of a poll to the supervisors, to fencing and to the control of standby workers.
- */
+/** Forwards poll results to the supervisors, the fencing controller and the standby controller. */
 public final class PollDispatcher implements PollListener, AutoCloseable {
 
   private final Supervisors supervisors;
@@ -26,7 +24,7 @@ public final class PollDispatcher implements PollListener, AutoCloseable {
   private final PipelineMetrics metrics;
   private final EventRecorder events;
 
-  // A slow API server must not delay the polls of other pipelines.
+  // Records Events asynchronously, so that a slow API server does not delay other pipelines' polls.
   private final TaskThread eventThread = new TaskThread("topic-events");
 
   public PollDispatcher(
@@ -43,7 +41,7 @@ public final class PollDispatcher implements PollListener, AutoCloseable {
     this.standby = standby;
     this.metrics = metrics;
     this.events = events;
-    // Not every pipeline is polled.
+    // Detects deleted pipelines on a timer too, because not every pipeline is polled.
     eventThread.repeat(
         () -> supervisors.keys().forEach(pipelines::forgetIfGone), pollInterval, pollInterval);
   }

@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 /**
  * One reconciliation of a pipeline: resolve, plan, apply. Only {@link #apply} writes objects.
  *
- * @param valid the result of checking the latest spec alone
+ * @param valid the result of validating the latest spec on its own
  * @param onGone is called if the API server no longer has the pipeline
  */
 record Reconciliation(
@@ -54,10 +54,11 @@ record Reconciliation(
               + " is true, so the operator applies no changes; remove the annotation to resume");
 
   /**
-   * What the latest spec has led to, and the pipeline to plan for.
+   * The outcome of resolving the latest spec, and the pipeline to plan for.
    *
-   * @param result fails if an error has stopped the work on the latest spec
-   * @param pipeline of the latest spec if that can be applied, else of an earlier one; may be null
+   * @param result a failure if an error stopped the processing of the latest spec
+   * @param pipeline resolved from the latest spec if that can be applied, otherwise from an earlier
+   *     spec; may be null
    */
   private record Target(
       SpecResolution latest,
@@ -67,10 +68,13 @@ record Reconciliation(
       Source source,
       Writes writes) {}
 
-  /** What a reconciliation may change in the cluster. */
+  /** What a reconciliation is allowed to change in the cluster. */
   private enum Writes {
     ALL_OBJECTS,
-    /** An earlier spec is still scaled, and its proven version can still be brought back. */
+    /**
+     * The stages of an earlier spec are still scaled, and can still be rolled back to their proven
+     * version.
+     */
     PLANS_ONLY,
     NOTHING
   }
@@ -89,7 +93,7 @@ record Reconciliation(
         () -> outcomeOf(target, apply(target, plan(target))),
         failure ->
             switch (target.writes()) {
-              // The status still needs plans for the stages that run.
+              // The status still requires plans for the running stages.
               case ALL_OBJECTS -> carryOut(earlierAfter(failure));
               case PLANS_ONLY -> outcomeOf(target, failure);
               case NOTHING -> outcomeOf(target, target.result());
@@ -141,7 +145,10 @@ record Reconciliation(
     return PipelineAnnotations.of(resource.getMetadata().getAnnotations()).isPaused();
   }
 
-  /** It is resolved again, because its Secrets may have changed. */
+  /**
+   * The pipeline of the last applied spec. It is resolved again because its Secrets may have
+   * changed.
+   */
   private Optional<Pipeline> earlierPipeline() {
     var applied = supervisor.appliedSpec(resource);
     UnaryOperator<Pipeline> withDraining =
@@ -179,7 +186,10 @@ record Reconciliation(
     };
   }
 
-  /** The Event precedes the memory of it, so a crash between them cannot lose it. */
+  /**
+   * Emits the Event before the warning is stored as reported, so that a crash in between cannot
+   * lose the Event.
+   */
   private void reportMissingOutput(PlannedStage planned) {
     planned
         .outputWarning()
@@ -187,7 +197,10 @@ record Reconciliation(
             warning -> events.versionWithoutOutput(resource, planned.stage().name(), warning));
   }
 
-  /** Finds out what runs now. An edit that has changed no Deployment before it failed does not. */
+  /**
+   * Determines which spec is running now. An edit that failed before it changed any Deployment does
+   * not count as running.
+   */
   private ReconcileOutcome outcomeOf(Target target, ApplyResult result) {
     var applied = supervisor.appliedSpec(resource).orElse(null);
     var running = target.pipeline();
@@ -221,8 +234,8 @@ record Reconciliation(
   }
 
   /**
-   * Turns each error into a failed apply, so that the status shows it and the supervision
-   * continues.
+   * Converts any error into a failed {@link ApplyResult}, so that the status shows the error and
+   * supervision continues.
    */
   private <T> T guarded(Supplier<T> work, Function<ApplyResult, T> failed) {
     return ErrorBoundary.call(

@@ -6,7 +6,7 @@ import io.hamstring.operator.status.EventRecorder;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.StatusUpdater;
 
-/** Takes the steps of replays on threads of its own, because they wait for Kafka. */
+/** Runs replay steps on dedicated threads, because the steps block on Kafka. */
 public final class ReplayDispatcher implements AutoCloseable {
 
   private final PipelineReplays.Environment environment;
@@ -21,7 +21,7 @@ public final class ReplayDispatcher implements AutoCloseable {
     this.events = events;
   }
 
-  /** Returns at once. */
+  /** Schedules the next step of the pipeline's replays without blocking. */
   public void advanceSoon(PipelineSupervisor supervisor) {
     queue.add(supervisor);
   }

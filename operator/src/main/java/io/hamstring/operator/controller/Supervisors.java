@@ -62,7 +62,7 @@ public final class Supervisors {
     return Optional.ofNullable(pipelines.get(pipeline)).map(Supervised::supervisor);
   }
 
-  /** The supervised pipelines, as a view. */
+  /** A live view of the keys of the supervised pipelines. */
   public Set<PipelineKey> keys() {
     return Collections.unmodifiableSet(pipelines.keySet());
   }
@@ -80,7 +80,7 @@ public final class Supervisors {
     return find(pipeline).map(supervisor -> supervisor.parts().takeovers().all()).orElse(List.of());
   }
 
-  /** A Deployment of the pipeline reports other numbers of workers. */
+  /** Called when the replica counts in the status of one of the pipeline's Deployments change. */
   public void onWorkersChanged(ResourceID pipeline) {
     find(new PipelineKey(pipeline.getNamespace().orElseThrow(), pipeline.getName()))
         .ifPresent(PipelineSupervisor::onWorkersChanged);

@@ -16,13 +16,14 @@ final class PodSpecMerger {
 
   private PodSpecMerger() {}
 
-  /** The complete pod. It has the sidecar only if the spec has one. */
+  /** Returns the complete pod spec, which includes the sidecar only if the overrides define one. */
   static PodSpec merge(WorkerPodOverrides own, PodSpec pod, Container worker, Container sidecar) {
     var containers = new ArrayList<Container>();
     var initContainers = new ArrayList<>(own.pod().getInitContainers());
     containers.add(worker(worker, own.worker()));
     if (own.sidecar() != null) {
-      // Kubernetes keeps such an init container running, and stops it after the worker has ended.
+      // Kubernetes runs an init container with this restart policy as a native sidecar, and stops
+      // it after the worker has exited.
       var list = "Always".equals(own.sidecar().getRestartPolicy()) ? initContainers : containers;
       list.add(overlay(sidecar, own.sidecar(), Container.class));
     }
@@ -47,8 +48,9 @@ final class PodSpecMerger {
   }
 
   /**
-   * The image's heap begins with a large share of the memory limit. Without a limit, that would be
-   * a share of the node. This variable leaves the usual two to the spec and to the image.
+   * The image sets the initial heap to a large fraction of the memory limit or, without a limit, of
+   * the node's memory. Overriding it in {@code _JAVA_OPTIONS} leaves {@code JAVA_TOOL_OPTIONS} and
+   * {@code JDK_JAVA_OPTIONS} to the spec and the image.
    */
   private static Container withSmallFirstHeap(Container worker) {
     return worker.getEnv().stream().anyMatch(variable -> variable.getName().equals(JVM_OPTIONS))
@@ -63,8 +65,9 @@ final class PodSpecMerger {
   }
 
   /**
-   * The spec replaces the request and the limit of a resource together, because a default request
-   * could exceed its limit. An empty object removes all defaults, so that a LimitRange can apply.
+   * Setting a resource's request or limit in the spec drops both of its defaults, because the
+   * request could otherwise exceed the limit. An empty object removes all defaults, so that a
+   * LimitRange can apply.
    */
   private static ResourceRequirements resources(
       ResourceRequirements defaults, ResourceRequirements own) {
@@ -82,7 +85,8 @@ final class PodSpecMerger {
   }
 
   /**
-   * Each container meets the pod security standard "restricted", unless the spec says otherwise.
+   * Adds the defaults that the "restricted" Pod Security Standard requires, unless the spec sets
+   * those fields.
    */
   private static Container restricted(Container container) {
     var security = new SecurityContextBuilder(container.getSecurityContext());

@@ -7,7 +7,7 @@ import java.util.Optional;
  * What a replay needs from the workers of its stage.
  *
  * @param stoppedFor if the stage must have no workers, the reason for the status
- * @param deadLetters those that the workers must process beside their inputs
+ * @param deadLetters the dead letters that the workers must process in addition to their inputs
  */
 public record ReplayDemand(Optional<String> stoppedFor, Optional<DeadLetterRange> deadLetters) {
 

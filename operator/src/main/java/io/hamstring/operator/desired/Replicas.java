@@ -3,9 +3,11 @@ package io.hamstring.operator.desired;
 import java.util.OptionalInt;
 
 /**
- * The number of pods that a Deployment gets.
+ * The replica count of a worker Deployment.
  *
- * @param isOwn whether the operator sets the number; else it only keeps or restores it
- * @param beforeStop the number to restore, which an autoscaler cannot know afterwards
+ * @param isOwn whether the operator controls the count; otherwise it only preserves or restores the
+ *     count
+ * @param beforeStop the count to restore after the stage was stopped, which an autoscaler cannot
+ *     know afterwards
  */
 public record Replicas(int count, boolean isOwn, OptionalInt beforeStop) {}

@@ -2,13 +2,13 @@ package io.hamstring.operator.desired;
 
 /** How Kubernetes replaces pods. */
 public enum Strategy {
-  /** A new pod must be ready before an old one ends. */
+  /** A new pod must be ready before an old one is terminated. */
   START_FIRST,
   /** All new pods start at once, and each replaces an old one when it is ready. */
   START_ALL,
-  /** One old pod ends first, because there is no room for both. */
+  /** One old pod is terminated first, because there is no room for both. */
   STOP_FIRST,
-  /** All old pods end at once, because they do not work. */
+  /** All old pods are terminated at once, because they do not work. */
   REPLACE_ALL,
   /** No new pod starts until all old ones are gone, because both would process each record. */
   RECREATE

@@ -11,8 +11,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Limits what a lost node costs a stage: its workers prefer different nodes, and Kubernetes soon
- * replaces those of a failed node. What the template says about either comes first.
+ * Limits the impact of a node failure on a stage: its workers prefer different nodes, and
+ * Kubernetes quickly replaces the workers on a failed node. The worker template takes precedence
+ * over both defaults.
  */
 final class WorkerPlacement {
 
@@ -26,7 +27,7 @@ final class WorkerPlacement {
 
   private WorkerPlacement() {}
 
-  /** Adds the defaults to a pod that has the settings of the template already. */
+  /** Adds the defaults to a pod to which the worker template has already been applied. */
   static PodSpec withDefaults(PodSpec pod, Map<String, String> stageSelector) {
     var placed = pod.edit();
     if (!hasRulesAboutOtherPods(pod)) {
@@ -45,7 +46,10 @@ final class WorkerPlacement {
         || !pod.getTopologySpreadConstraints().isEmpty();
   }
 
-  /** A spread constraint would switch off the scheduler's own, which also spread over zones. */
+  /**
+   * Uses anti-affinity, because a topology spread constraint would disable the scheduler's default
+   * constraints, which also spread pods across zones.
+   */
   private static Affinity preferringOtherNodes(Affinity own, Map<String, String> stageSelector) {
     return new AffinityBuilder(own)
         .withNewPodAntiAffinity()

@@ -49,7 +49,7 @@ record WorkerPodDefaults(
     String configMap,
     String roleSecret) {
 
-  /** The pod security standard "restricted" forbids user 0. No image defines this user. */
+  /** The "restricted" Pod Security Standard forbids user 0. No image defines this user. */
   private static final long USER = 10_001;
 
   /** Only the pod's user and group can read the files. */
@@ -94,7 +94,7 @@ record WorkerPodDefaults(
         .withNewResources()
         .addToRequests("cpu", new Quantity("100m"))
         .addToRequests("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
-        // The heap is two thirds of the limit, or without one, of the node's memory.
+        // The heap is two thirds of the limit, or, without a limit, of the node's memory.
         .addToLimits("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
         .endResources()
         .withNewSecurityContext()
@@ -102,7 +102,7 @@ record WorkerPodDefaults(
         .endSecurityContext()
         .withTerminationMessagePath(TERMINATION_LOG)
         .withTerminationMessagePolicy("File")
-        // Two minutes for the start of the JVM on a busy node.
+        // Allows two minutes for JVM startup on a busy node.
         .withStartupProbe(probe("/livez", 2, 60))
         .withLivenessProbe(livenessProbe())
         .withReadinessProbe(probe("/readyz", 5, 2))
@@ -125,7 +125,7 @@ record WorkerPodDefaults(
         .withNewSecurityContext()
         .withReadOnlyRootFilesystem(true)
         .endSecurityContext()
-        // Without a message of its own, the end of its log says why it ended.
+        // If the sidecar writes no termination message, the tail of its log explains the exit.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .withVolumeMounts(mount("sidecar-tmp", "/tmp").build())
         .build();

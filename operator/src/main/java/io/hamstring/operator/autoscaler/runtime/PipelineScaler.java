@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@link ScalingPlanner} with the workers that a pipeline has now. */
+/** Runs the {@link ScalingPlanner} against a pipeline's current worker pods. */
 public record PipelineScaler(ScalingPlanner planner, WorkerPodCache pods, Clock clock) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PipelineScaler.class);
@@ -20,7 +20,7 @@ public record PipelineScaler(ScalingPlanner planner, WorkerPodCache pods, Clock 
   /**
    * The plan before the first poll.
    *
-   * @param stored the decision of an earlier operator for a stage
+   * @param stored looks up the decision that a previous operator process stored for a stage
    */
   public ScalingPlan initial(
       Pipeline pipeline, Function<String, Optional<ScalingDecision>> stored) {
@@ -28,12 +28,12 @@ public record PipelineScaler(ScalingPlanner planner, WorkerPodCache pods, Clock 
         planner.initialDecisions(pipeline, stored, pods.statusOf(pipeline), clock.instant()));
   }
 
-  /** The same decisions for a spec that may have other stages. */
+  /** Carries the existing decisions over to a spec whose stages may have changed. */
   public ScalingPlan continued(Pipeline pipeline, ScalingPlan before) {
     return before.withDefaultsFrom(initial(pipeline, stage -> Optional.empty()));
   }
 
-  /** The plan with the load of the latest poll. */
+  /** Updates the plan with the load from the latest poll. */
   public ScalingPlan next(
       Pipeline pipeline, ScalingPlan before, Function<String, WorkerNeed> needs) {
     var decisions =
