@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What Kafka says at one moment about a consumer group and some of its partitions.
+ * A snapshot of a consumer group and some of its partitions.
  *
  * @param assignments the partitions of each member, by {@code group.instance.id}
  */

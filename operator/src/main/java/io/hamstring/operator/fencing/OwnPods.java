@@ -11,7 +11,8 @@ import java.util.Set;
 
 /**
  * Remembers which pods were workers of one stage in this Kubernetes cluster. The same pipeline in
- * another cluster has IDs of the same form, so a missing pod alone proves no death.
+ * another cluster has IDs of the same form, so a missing pod alone does not prove that a worker is
+ * dead.
  */
 public final class OwnPods {
 
@@ -27,11 +28,12 @@ public final class OwnPods {
    */
   static final int MAX_DELETED = 100;
 
-  // Pods that exist or that Kafka may list, in the order in which they were first seen.
+  // Pods that exist or that Kafka may still list as a group member or in a transaction, in the
+  // order in which they were first seen.
   private final Set<String> inUse = new LinkedHashSet<>();
   private final Map<String, Instant> unusedSince = new HashMap<>();
 
-  /** Starts with the pods that an earlier operator has stored. */
+  /** Starts with the pods that a previous operator process stored. */
   public OwnPods(Collection<String> stored) {
     inUse.addAll(stored);
   }
@@ -48,8 +50,8 @@ public final class OwnPods {
   }
 
   /**
-   * Adds new pods, and in time forgets deleted ones that Kafka no longer lists. Returns the pods to
-   * store for the next operator.
+   * Adds new pods, and eventually forgets deleted ones that Kafka no longer lists. Returns the pods
+   * to store for the next operator process.
    */
   public Set<String> onPolled(StageSnapshot snapshot) {
     var inKafka = snapshot.podsInKafka();

@@ -13,17 +13,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The evidence against one group member that does not answer or has lost Kafka.
+ * The evidence against one group member that is unresponsive or has lost its connection to Kafka.
  *
- * <p>It counts checks instead of reading a clock, and only those that another worker and Kafka have
- * answered. So an operator that is short of CPU time or cut off waits longer.
+ * <p>Time is measured by counting checks instead of reading a clock, and a check counts only if
+ * another worker and Kafka responded to it. An operator that is starved of CPU or disconnected
+ * therefore waits longer before fencing.
  */
 public final class Suspicion {
 
-  /** The pause between two checks. A worker has had as long to answer before the first one. */
+  /**
+   * The interval between checks. A worker has also had this long to respond before the first check.
+   */
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** The time within which all workers come back after a failure of the brokers. */
+  /** The time within which all workers recover from a broker failure. */
   private static final Duration RECOVERY_TIME = Duration.ofMinutes(1);
 
   private static final Duration RECENT_COMMIT = Duration.ofSeconds(5);
@@ -32,7 +35,8 @@ public final class Suspicion {
   private final long restart;
   private final boolean hasLostKafka;
   private final Map<Partition, Long> committed = new HashMap<>();
-  // The value of the silence since which each partition has had waiting records.
+  // For each partition with pending records, the value of {@link #silence} when the records began
+  // to wait.
   private final Map<Partition, Duration> waitingSince = new HashMap<>();
   private Duration age = Duration.ZERO;
   private Duration silence = Duration.ZERO;
@@ -45,7 +49,7 @@ public final class Suspicion {
     this.hasLostKafka = hasLostKafka;
   }
 
-  /** Whether the worker says itself that the brokers do not answer it. */
+  /** Whether the worker itself reports that the brokers are not responding to it. */
   static boolean reportsLostKafka(WorkerReport report) {
     var cause = report.recovery() == null ? null : report.recovery().cause();
     return cause == FailureKind.TRANSPORT_LOST || cause == FailureKind.COMMIT_IN_DOUBT;
@@ -64,12 +68,12 @@ public final class Suspicion {
     return pod;
   }
 
-  /** Whether this answer of the suspected worker ends the suspicion. */
+  /** Whether this report from the suspected worker clears the suspicion. */
   public boolean isRefutedBy(WorkerReport own) {
     return !hasLostKafka || !missesKafka(own);
   }
 
-  /** Whether this answer of another worker shows that only the suspected one has the problem. */
+  /** Whether this report from another worker shows that only the suspected one has the problem. */
   public boolean isSupportedBy(WorkerReport other) {
     return !reportsLostKafka(other) && (!hasLostKafka || commitsUndisturbed(other));
   }
@@ -82,15 +86,18 @@ public final class Suspicion {
   }
 
   /**
-   * Adds a check that no other worker or no broker has answered. The wait for a commit starts
-   * again, because a missing commit proves nothing then.
+   * Records a check to which no other worker or no broker responded. It resets {@link #stall},
+   * because a missing commit proves nothing in that case.
    */
   void onInconclusiveCheck() {
     age = age.plus(CHECK_INTERVAL);
     waitingSince.clear();
   }
 
-  /** Adds a check with the offsets of the worker's partitions, and those in which records wait. */
+  /**
+   * Records a conclusive check, given the offsets of the worker's partitions and the partitions
+   * that have pending records.
+   */
   void onCheck(Map<Partition, Offsets> offsets, Set<Partition> waiting, Instant at) {
     age = age.plus(CHECK_INTERVAL);
     silence = silence.plus(CHECK_INTERVAL);
@@ -110,12 +117,15 @@ public final class Suspicion {
         waitingSince.values().stream().min(Comparator.naturalOrder()).orElse(silence));
   }
 
-  /** For how long others have answered, and this worker has not. */
+  /**
+   * How long the worker has been under suspicion, counting only the checks to which another worker
+   * and Kafka responded.
+   */
   Duration silence() {
     return silence;
   }
 
-  /** The time of all checks, including the inconclusive ones. */
+  /** The total duration of all checks, including the inconclusive ones. */
   Duration age() {
     return age;
   }

@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * Decides how long each worker of a stage may be unresponsive before it is fenced. The timeout is
  * {@code unresponsiveAfter}, and twice that until a report shows that the worker has started. A
- * worker that recently came back gets at least twice the time for which it was unresponsive, up to
+ * worker that recently recovered gets at least twice the time for which it was unresponsive, up to
  * a maximum. An absence beyond that maximum, such as that of a lost node, does not extend the
  * timeout.
  */
@@ -42,12 +42,16 @@ final class UnresponsiveTimeouts {
   /** The time of the first poll that each pod has missed since its last answer. */
   private final Map<String, Instant> awaySince = new HashMap<>();
 
-  /** The pods that only Kafka's session timeout may remove, until they answer again. */
+  /**
+   * The pods that the operator does not fence until they respond again. Only Kafka's session
+   * timeout removes them from the group.
+   */
   private final Set<String> leftToKafka = new HashSet<>();
 
   /**
-   * Records for how long the worker of an ended suspicion was unresponsive. A worker that has
-   * committed meanwhile is cut off only from the operator, so it is left to Kafka.
+   * Records how long a worker was unresponsive, after the suspicion against it has ended. A worker
+   * that committed in the meantime is cut off only from the operator, so it is left to Kafka's
+   * session timeout.
    */
   void remember(Suspicion ended) {
     if (ended.hasCommitted()) {
@@ -101,7 +105,7 @@ final class UnresponsiveTimeouts {
     return leftToKafka.contains(pod);
   }
 
-  /** How long the worker may give no answer. */
+  /** How long the worker is allowed to be unresponsive. */
   Duration forAnswer(StageSnapshot snapshot, Suspicion suspicion) {
     var usual = snapshot.stage().settings().unresponsiveAfter();
     var hasStarted =
@@ -120,7 +124,8 @@ final class UnresponsiveTimeouts {
 
   /**
    * How long the worker's records may wait without a commit, including the time for long batches.
-   * The batch times of all workers count, because its own report may be outdated.
+   * The batch times of all workers count, because the suspected worker's own report may be
+   * outdated.
    */
   Duration forCommit(StageSnapshot snapshot, Suspicion suspicion) {
     var batch =

@@ -14,7 +14,8 @@ record LeaderOffsets(long lastStable, long logEnd, int leaderEpoch) {
   }
 
   /**
-   * Only a higher epoch proves that this response was stale. Otherwise the lower log end counts.
+   * Chooses between this response and a later one. Only a higher leader epoch proves that this
+   * response was stale. Otherwise, the lower log end offset wins.
    */
   LeaderOffsets followedBy(LeaderOffsets later) {
     return later.leaderEpoch > leaderEpoch || later.logEnd < logEnd ? later : this;

@@ -10,13 +10,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Semaphore;
 
-/** Receives one answer of a worker, and hangs up before it can fill the operator's memory. */
+/**
+ * Receives the body of one worker response, and cancels the request before the body can exhaust the
+ * operator's memory.
+ */
 final class LimitedBody implements BodySubscriber<byte[]> {
 
-  /** What all running requests may hold together, besides their own bytes. */
+  /** The memory pool for all requests in flight, in addition to {@link #OWN_BYTES} per request. */
   static final int SHARED_BYTES = 8 << 20;
 
-  /** Enough for an ordinary report, which so never competes with oversized ones. */
+  /**
+   * The bytes per request that are not taken from the shared pool. An ordinary report fits, so it
+   * never competes with oversized ones.
+   */
   private static final int OWN_BYTES = 64 << 10;
 
   private static final int MAX_BYTES = 1 << 20;
@@ -80,7 +86,7 @@ final class LimitedBody implements BodySubscriber<byte[]> {
     body.complete(received.toByteArray());
   }
 
-  /** Returns the shared memory when the request has ended. */
+  /** Returns the borrowed bytes to the shared pool after the request has finished. */
   synchronized void release() {
     isReleased = true;
     sharedBytes.release(borrowed);

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
 
-/** Lists the transactions that have been open for long. */
+/** Lists the transactions that have been open for at least {@link #LONG_OPEN}. */
 final class LongTransactionLister {
 
   /** A healthy producer commits faster than this unless its broker is down. */
@@ -25,7 +25,9 @@ final class LongTransactionLister {
   private static final String ALL = "";
 
   /**
-   * @param failure why the brokers listed nothing
+   * The result of listing transactions.
+   *
+   * @param failure why the brokers returned no list
    */
   record Listing(Collection<TransactionListing> transactions, Optional<Exception> failure) {}
 

@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Limits the polls of one Kafka address, and runs their steps one after another. Other addresses
- * have their own queues.
+ * Limits the concurrent polls of one Kafka address, and runs their steps serially. Each address has
+ * its own queue.
  *
- * <p>A poll gives up its turn after a second, and continues without one. So polls that wait for
- * their timeouts do not keep the other pipelines from noticing an outage, and one user whom Kafka
- * throttles delays no other.
+ * <p>A poll releases its slot (turn) after one second and continues without it. As a result, polls
+ * that run into timeouts do not keep other pipelines from detecting an outage, and a user that
+ * Kafka throttles does not delay other users.
  */
 final class PollQueue {
 
@@ -23,7 +23,7 @@ final class PollQueue {
 
   private final SharedThreads.TaskQueue tasks;
 
-  // Used by the tasks only.
+  // Accessed only from {@link #tasks}.
   private final Deque<Supplier<CompletableFuture<?>>> waiting = new ArrayDeque<>();
   private int turnsInUse;
 
@@ -35,7 +35,7 @@ final class PollQueue {
     return tasks;
   }
 
-  /** Starts the poll in one of the {@link #tasks} when its turn has come. */
+  /** Starts the poll in one of the {@link #tasks} as soon as a slot is free. */
   void add(Supplier<CompletableFuture<?>> poll) {
     tasks.execute(
         () -> {

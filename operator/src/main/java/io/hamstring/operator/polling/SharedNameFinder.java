@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds running pipelines that use the same group or topic between stages, because they name one
- * Kafka cluster by different addresses. All polling threads use it.
+ * Finds running pipelines that share a consumer group or an intermediate topic because they refer
+ * to the same Kafka cluster by different addresses. Used by all polling threads.
  */
 final class SharedNameFinder {
 
@@ -22,7 +22,10 @@ final class SharedNameFinder {
   private final Function<PipelineKey, PipelinePollConfig> running;
 
   /**
-   * @param running gives null for a pipeline that is not polled
+   * Creates a finder.
+   *
+   * @param running looks up a pipeline's poll configuration; returns null if the pipeline is not
+   *     polled
    */
   SharedNameFinder(
       TelemetryStore store, NameIndex index, Function<PipelineKey, PipelinePollConfig> running) {
@@ -41,7 +44,10 @@ final class SharedNameFinder {
         .anyMatch(stage -> stage.exclusiveNames().contains(name));
   }
 
-  /** None while the ID of the stage's cluster is unknown. */
+  /**
+   * The names that the stage shares with other pipelines; empty while its Kafka cluster ID is
+   * unknown.
+   */
   List<SharedName> sharedBy(StagePollConfig stage) {
     var own = stage.key().pipeline();
     var clusterId = store.clusterIdOf(own);

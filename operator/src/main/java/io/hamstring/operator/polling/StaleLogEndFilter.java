@@ -30,13 +30,19 @@ final class StaleLogEndFilter {
     private long reached;
     private long committed;
 
-    /** The lowest response that polls have yet to show, or null. */
+    /** The suspiciously low response that has yet to be verified and reported, or null. */
     private LeaderOffsets suspect;
 
-    /** New records must not hide a truncation that was withheld from this many polls. */
+    /**
+     * The number of polls from which {@link #suspect} was withheld. A real truncation is reported
+     * for as many polls, so that new records cannot hide it.
+     */
     private int withheldPolls;
 
-    /** An offset that stays beyond a verified log end raises no new suspicion. */
+    /**
+     * Whether the reported log end must be verified. A committed offset that remains beyond an
+     * already verified log end raises no new suspicion.
+     */
     boolean isSuspect(LeaderOffsets reported, long nowCommitted) {
       if (nowCommitted >= 0 && nowCommitted != committed) {
         committed = nowCommitted;

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Where the database of a stage is, according to its workers. The operator has no access to it. An
- * answer that is outdated does no harm: the stage leaves out what the database has, and waits again
- * if it lacks more.
+ * How far a stage's database is behind its committed offsets, as reported by the workers. The
+ * operator has no access to the database. An outdated report is harmless: the stage skips the
+ * records that the database already has, and blocks again if more are missing.
  */
 record DatabaseGaps(Map<Partition, DeliveryReport.Checked> checks) {
 
-  /** Uses only the comparisons that began at or after this time. */
+  /** Uses only the database checks that began at or after this time. */
   static DatabaseGaps since(Instant time, List<WorkerReport> reports) {
     var checks = new HashMap<Partition, DeliveryReport.Checked>();
     reports.stream()
@@ -33,7 +33,10 @@ record DatabaseGaps(Map<Partition, DeliveryReport.Checked> checks) {
     return checks.values().stream().anyMatch(DeliveryReport.Checked::isBehind);
   }
 
-  /** For those of the partitions that are behind, the first offset that the database lacks. */
+  /**
+   * For each given partition in which the database is behind, the first offset that the database is
+   * missing.
+   */
   Map<Partition, Long> resumeOffsets(Collection<Partition> partitions) {
     var offsets = new HashMap<Partition, Long>();
     for (var partition : partitions) {

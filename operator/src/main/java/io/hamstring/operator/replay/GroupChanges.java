@@ -25,15 +25,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses an edit that gives a stage another consumer group or Kafka address, unless it continues
- * there where it stopped, with its state, or the user confirms it. Only such an edit asks Kafka.
- * One thread at a time uses it.
+ * Rejects an edit that changes a stage's consumer group or Kafka address, unless the stage would
+ * resume where it stopped, with its state, or the user confirms the change. Only such an edit
+ * queries Kafka. Used by one thread at a time.
  *
- * <p>It asks during the reconciliation, because the edit must not be applied before the answer.
+ * <p>Kafka is queried during the reconciliation, because the edit must not be applied before the
+ * result is known.
  */
 public final class GroupChanges {
 
-  /** A refusal ends by itself when somebody copies the offsets, or when Kafka answers again. */
+  /**
+   * How often a rejected edit is checked again. It is accepted automatically once the offsets have
+   * been copied or Kafka responds again.
+   */
   private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
   private final PipelineReplays.Environment environment;
@@ -49,9 +53,9 @@ public final class GroupChanges {
   private record Verdict(Optional<String> refusal, Instant at) {}
 
   /**
-   * The problems of the spec.
+   * Returns the validation errors for the spec's changes of consumer group or Kafka address.
    *
-   * @param predecessors by the name of a stage, the running stages whose work it takes over
+   * @param predecessors for each stage name, the running stages whose work that stage takes over
    */
   public List<String> problemsOf(
       Pipeline pipeline,
@@ -83,7 +87,7 @@ public final class GroupChanges {
         }
       }
     }
-    // Each question may wait for a cluster that does not answer, so the first refusal ends them.
+    // Each check may block on an unresponsive cluster, so stop at the first rejection.
     for (var move : moved.entrySet()) {
       var stage = move.getKey();
       var refusal =
@@ -169,7 +173,7 @@ public final class GroupChanges {
     return pipeline.kafka().offsetReset().name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether the latest spec was refused. No event reports when that changes. */
+  /** Whether the latest spec was rejected. No Kubernetes watch event signals when that changes. */
   public boolean hasRefused() {
     return verdicts.values().stream().anyMatch(verdict -> verdict.refusal().isPresent());
   }
@@ -191,7 +195,10 @@ public final class GroupChanges {
     }
   }
 
-  /** What the new cluster lacks, and the remedy. The former cluster may be gone. */
+  /**
+   * Describes what the new Kafka cluster is missing, and the remedy. The former cluster is not
+   * queried, because it may be gone.
+   */
   private Optional<String> refusalOfAddress(
       Pipeline pipeline, PipelineStage former, KnownStageState known, PipelineStage stage) {
     if (!known.hasHadWorkers() && known.withOffsets().isEmpty() && !known.needsChangelog()) {
@@ -216,7 +223,7 @@ public final class GroupChanges {
     }
   }
 
-  /** Offsets have other numbers in another cluster, so they only have to exist. */
+  /** Offsets differ between clusters, so this only checks that they exist. */
   private static Optional<String> missingOffset(
       Set<Partition> found, KnownStageState known, PipelineStage stage) {
     if (found.stream().noneMatch(one -> stage.inputTopics().contains(one.topic()))) {
@@ -229,7 +236,10 @@ public final class GroupChanges {
         .findFirst();
   }
 
-  /** State belongs to a group and an input topic, so a new one of either has none. */
+  /**
+   * The changelog topics that the stage continues to use. State belongs to a consumer group and an
+   * input topic, so a new group or input has none.
+   */
   private static Stream<String> continuedChangelogs(
       PipelineStage former, KnownStageState known, PipelineStage stage) {
     return known.needsChangelog() && former.group().equals(stage.group())

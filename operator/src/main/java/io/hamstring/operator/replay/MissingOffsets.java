@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Says where a request lets a stage begin in partitions without an offset, and how many records it
- * reads there. The stage may have processed all of them before its offsets were lost.
+ * Describes where a replay starts a stage in partitions without a committed offset, and how many
+ * records it reads there. The stage may have processed all of them before its offsets were lost.
  *
  * @param committed the group's offsets
  */
@@ -21,7 +21,10 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
 
   private static final int MAX_NAMED = 3;
 
-  /** The replay, whose records reach to the end of the log in these partitions. */
+  /**
+   * Returns the replay with its record count extended to the log end in the partitions that have no
+   * offset.
+   */
   Replay counted(Replay replay, StageGroup group) {
     var starts = startsOf(replay);
     if (starts.isEmpty()) {
@@ -36,7 +39,10 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
             .sum());
   }
 
-  /** Words that follow the {@link ReplayEffect}; empty if each partition has an offset. */
+  /**
+   * The text to append to the {@link ReplayEffect}; empty if every partition has a committed
+   * offset.
+   */
   String describe(Replay replay) {
     var starts = startsOf(replay);
     if (starts.isEmpty()) {
@@ -63,7 +69,10 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
         : List.of();
   }
 
-  /** An interrupted operator may have committed the request's offset already. */
+  /**
+   * Whether the partition had no offset before this replay. An interrupted operator may already
+   * have committed the replay's own offset.
+   */
   private boolean hadNoOffset(Partition partition, Replay replay) {
     if (!committed.containsKey(partition)) {
       return true;

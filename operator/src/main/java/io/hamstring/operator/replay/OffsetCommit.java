@@ -17,7 +17,8 @@ import java.util.Map;
 record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) {
 
   /**
-   * All offsets of the stage get the request's ID, and one that has it already is left out.
+   * Returns the offsets to commit. Every offset of the stage is tagged with the request's ID, and
+   * offsets that already have the ID are omitted.
    *
    * @param replays all replays of the pipeline, the oldest first
    */
@@ -42,7 +43,10 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
     return offsets;
   }
 
-  /** Workers of earlier releases drop the history from their commits, so the status helps out. */
+  /**
+   * Workers of earlier releases drop the request history from their commits, so it is supplemented
+   * from the status.
+   */
   private RequestHistory historyWith(List<Replay> replays) {
     var history = RequestHistory.in(committed.values());
     for (var earlier : replays) {
@@ -67,7 +71,7 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
       case KEEP_STATE -> ReplayMetadata.decided(stored, id, StateDecision.KEEP, move.to());
       case DISCARD_STATE -> ReplayMetadata.decided(stored, id, StateDecision.DISCARD, move.to());
       case FROM_DATABASE -> {
-        // Nothing is known of what the database has of the dead-letter topic.
+        // It is unknown which records of the dead-letter topic the database has.
         long delivered = stage.inputTopics().contains(move.partition().topic()) ? move.to() : 0;
         yield ReplayMetadata.unmoved(ReplayMetadata.resumed(stored, delivered), id);
       }

@@ -14,7 +14,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Finds out which offsets a request changes, or why it cannot run. It changes nothing.
+ * Computes the offset changes for a replay request, or why the request cannot run. It has no side
+ * effects.
  *
  * @param committed the group's offsets
  */
@@ -22,7 +23,7 @@ record OffsetPlanner(
     PipelineStage stage, StageGroup group, Map<Partition, StageGroup.Offset> committed) {
 
   /**
-   * The changes, in the order of the partitions.
+   * The offset changes, sorted by partition.
    *
    * @param history all replays of the pipeline, the oldest first
    */
@@ -46,7 +47,7 @@ record OffsetPlanner(
     return moves.sorted(Comparator.comparing(Replay.Move::partition)).toList();
   }
 
-  /** The input partitions in which the stage has an offset, in their order. */
+  /** The input partitions in which the stage has a committed offset, sorted. */
   List<Partition> startedPartitions() {
     return group.logs(stage.inputTopics()).keySet().stream()
         .filter(committed::containsKey)
@@ -54,10 +55,10 @@ record OffsetPlanner(
   }
 
   /**
-   * The changes of {@code fromDatabase}. The database may also have lost dead letters that were
-   * processed again, so the next such request reads them all.
+   * The offset changes for {@code fromDatabase}. The database may also have lost reprocessed dead
+   * letters, so the next {@code deadLetters} request reads all of them again.
    *
-   * @param resumeOffsets the first offsets that the database lacks
+   * @param resumeOffsets per partition, the first offset that the database is missing
    */
   List<Replay.Move> resume(Map<Partition, Long> resumeOffsets, List<Replay> history) {
     var moves = new ArrayList<Replay.Move>();
@@ -103,7 +104,7 @@ record OffsetPlanner(
         .orElse(0L);
   }
 
-  /** It never moves a stage forward, because that would pass records unseen. */
+  /** A rewind never moves a stage forward, because that would skip unprocessed records. */
   private Stream<Replay.Move> rewind(
       Map<Partition, StageGroup.Log> logs, ToLongFunction<Partition> target) {
     return logs.keySet().stream()
@@ -118,7 +119,10 @@ record OffsetPlanner(
             });
   }
 
-  /** Where a worker would continue. It reads a partition that was added later from its start. */
+  /**
+   * The offset at which a worker would resume. A worker reads a partition that was added later from
+   * its start.
+   */
   private long nextOffset(Partition partition, StageGroup.Log log) {
     return offsetIn(partition)
         .orElseGet(
@@ -136,7 +140,10 @@ record OffsetPlanner(
     return stage.settings().kafka().offsetReset();
   }
 
-  /** The offset stays in front of a blocking record, and so does the state. */
+  /**
+   * If the position is that of a blocking record, the committed offset stays unchanged, which
+   * preserves the state.
+   */
   private Replay.Move moveTo(
       Map<Partition, StageGroup.Log> logs,
       ReplayRequest.Position position,
@@ -169,7 +176,7 @@ record OffsetPlanner(
             });
   }
 
-  /** Markers of transactions may lie between the committed offset and the next record. */
+  /** Transaction markers may lie between the committed offset and the next record. */
   private Replay.Move skip(
       Map<Partition, StageGroup.Log> logs,
       ReplayRequest.Position position,
@@ -200,7 +207,10 @@ record OffsetPlanner(
     return moves;
   }
 
-  /** Kafka forgets the offsets of a topic that a group no longer reads, so the status helps out. */
+  /**
+   * Kafka expires the offsets of a topic that a group no longer reads, so the replays in the status
+   * are the fallback.
+   */
   private long nextDeadLetter(Partition partition, StageGroup.Log log, List<Replay> history) {
     long earlierEnd =
         new ProcessedDeadLetters(stage.name(), history).endIn(partition, log.topicId());

@@ -13,15 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The replays of one pipeline. Deployments and Kafka follow only what the API server has stored.
- * One thread at a time calls {@link #advance}; any thread may call the other methods.
+ * The replays of one pipeline. Deployments and Kafka are changed only for replay phases that are
+ * already stored in the status. One thread at a time calls {@link #advance}; any thread may call
+ * the other methods.
  *
  * <p>A request's ID is committed with the offsets, so each step can be repeated after a crash, and
- * a lost status repeats nothing.
+ * a request does not run again if the status is lost.
  */
 public final class PipelineReplays {
 
-  /** What replays need from outside. */
+  /** The access to workers, Kafka and the clock that replays require. */
   public interface Environment {
 
     StageWorkers workersOf(Pipeline pipeline, PipelineStage stage);
@@ -31,7 +32,10 @@ public final class PipelineReplays {
     Instant now();
   }
 
-  /** By stage, the request that a dry run shows. A dry run is not repeated for the same one. */
+  /**
+   * For each stage, the request whose dry run is in the status. The dry run is not repeated for the
+   * same request.
+   */
   private final Map<String, ReplayRequest> dryRuns = new ConcurrentHashMap<>();
 
   private volatile List<Replay> latest;
@@ -43,12 +47,14 @@ public final class PipelineReplays {
     this.stored = stored;
   }
 
-  /** What the status should have. */
+  /** The replays to write to the status. */
   public List<Replay> latest() {
     return latest;
   }
 
-  /** Takes note of a written status, and returns whether a phase has changed. */
+  /**
+   * Records the replays that were written to the status, and returns whether a phase has changed.
+   */
   public boolean onStored(List<Replay> written) {
     var before = stored;
     stored = written;
@@ -66,14 +72,17 @@ public final class PipelineReplays {
     return unfinishedOf(stage, stored).map(Replay::demand).orElse(ReplayDemand.NONE);
   }
 
-  /** Whether a request of this stage waits or runs. A finished dry run does neither. */
+  /** Whether a request of this stage is pending or running. A finished dry run does not count. */
   public boolean isActiveIn(String stage) {
     return unfinishedOf(stage, latest)
         .filter(one -> one.phase() != Replay.Phase.DRY_RUN)
         .isPresent();
   }
 
-  /** Whether the spec has a request for this stage that has not ended, or not even begun. */
+  /**
+   * Whether the spec has a request for this stage that has not finished, including one that has not
+   * started.
+   */
   public boolean hasOpenRequest(Pipeline pipeline, String stage) {
     var ended = stored.stream().filter(replay -> replay.phase().isFinal()).toList();
     return pipeline.replays().stream()
@@ -112,7 +121,8 @@ public final class PipelineReplays {
   /**
    * Takes the next step of each stage's replay, and returns the replays that have a new phase.
    *
-   * @param unfinishedRollout by stage, why its rollout has not ended
+   * @param unfinishedRollout for a stage name, why its rollout is unfinished; empty if it has
+   *     finished
    */
   public List<Replay> advance(
       Pipeline pipeline,
@@ -185,7 +195,10 @@ public final class PipelineReplays {
     own.ifPresent(one -> dryRuns.put(stage.name(), one));
   }
 
-  /** The CRD of an earlier release drops some fields, but no step depends on a fingerprint. */
+  /**
+   * Whether the status contains these replays. Only phases and extents are compared, because the
+   * CRD of an earlier release drops some fields, and no step depends on the fingerprint.
+   */
   private boolean isStored(List<Replay> replays) {
     var written = stored;
     return phasesOf(replays).equals(phasesOf(written))

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record ProcessedDeadLetters(String stage, List<Replay> history) {
 
-  /** The first offset that remains in a partition of the dead-letter topic. */
+  /** The first unprocessed offset in a partition of the dead-letter topic. */
   public long endIn(Partition partition, String topicId) {
     return history.stream()
         .filter(replay -> replay.stage().equals(stage) && replay.hasCompleted())

@@ -14,9 +14,11 @@ import java.util.Optional;
  * The progress or the result of a request. It is stored in the status before the operator acts on
  * it.
  *
- * @param fingerprint of the request; empty if an earlier release has stored the replay
+ * @param fingerprint a hash of the request's content; empty if an earlier release has stored the
+ *     replay
  * @param since when the phase began
- * @param isIdReused whether it has completed, and is failed only because its ID was used again
+ * @param isIdReused whether the replay completed, and is marked as failed only because its ID was
+ *     reused
  */
 public record Replay(
     String stage,
@@ -29,7 +31,9 @@ public record Replay(
     boolean isIdReused,
     Extent extent) {
 
-  /** Begins the message of a dry run whose request cannot run. Commands of all releases read it. */
+  /**
+   * The message prefix of a dry run whose request cannot run. The CLI of every release parses it.
+   */
   public static final String WOULD_FAIL = "would fail: ";
 
   /** The steps of a request, in their order. */
@@ -55,7 +59,7 @@ public record Replay(
       return id;
     }
 
-    /** Whether the stage has no workers. */
+    /** Whether the stage is scaled to zero during this phase. */
     public boolean stopsStage() {
       return this == STOPPING || this == COMMITTING;
     }
@@ -74,11 +78,11 @@ public record Replay(
   public record Move(Partition partition, String topicId, long from, long to) {}
 
   /**
-   * What a request concerns.
+   * The partitions and records that a request affects.
    *
    * @param records the number of offsets
-   * @param moves empty also if the status has no room for them
-   * @param withoutBody dead letters that could not be processed again
+   * @param moves the offset changes; also empty if the status has no room for them
+   * @param withoutBody dead letters that could not be reprocessed because they have no body
    */
   record Extent(long records, List<Move> moves, List<String> withoutBody) {
 
@@ -106,7 +110,10 @@ public record Replay(
     return stage.equals(request.stage()) && id.equals(request.id());
   }
 
-  /** Whether the request asks for the same, as far as that is known. */
+  /**
+   * Whether the request has the same content as this replay. Without a fingerprint, only the action
+   * is compared.
+   */
   public boolean hasContentOf(ReplayRequest request) {
     return fingerprint.isEmpty()
         ? action == request.action()
@@ -129,7 +136,10 @@ public record Replay(
     return extent.withoutBody();
   }
 
-  /** A completed replay is failed while the spec has its ID with other content. */
+  /**
+   * Marks a completed replay as failed for as long as the spec reuses its ID for a different
+   * request.
+   */
   Replay comparedWith(ReplayRequest request, Instant now) {
     if (!hasCompleted()) {
       return this;

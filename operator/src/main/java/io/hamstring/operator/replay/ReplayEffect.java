@@ -5,7 +5,7 @@ import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
 import java.util.Set;
 
-/** Says what the workers do because of a replay, in words that follow "would". */
+/** Describes the effect of a replay on the workers, as a phrase that can follow "would". */
 public final class ReplayEffect {
 
   // The CLI reads these phrases in the status of every release, so they must not be reworded.

@@ -1,6 +1,6 @@
 package io.hamstring.operator.replay;
 
-/** A step of a replay has failed. The message is for the status. */
+/** The failure of a replay step. The message is shown in the status. */
 public final class ReplayException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -12,12 +12,12 @@ public final class ReplayException extends RuntimeException {
     this.isTemporary = isTemporary;
   }
 
-  /** The operator tries the step again. */
+  /** A failure after which the operator retries the step. */
   public static ReplayException temporary(String message) {
     return new ReplayException(message, true);
   }
 
-  /** The request cannot be carried out. */
+  /** A failure that means the request cannot be carried out. */
   public static ReplayException permanent(String message) {
     return new ReplayException(message, false);
   }

@@ -8,10 +8,12 @@ import java.util.List;
 /** Decides what stays in {@code status.replays}, because etcd limits a resource to 1.5 MiB. */
 final class ReplayRetention {
 
-  /** So many finished requests stay in the status after the spec has dropped them. */
+  /**
+   * The number of finished requests that stay in the status after they are removed from the spec.
+   */
   private static final int HISTORY = 10;
 
-  /** For the partitions and dead letters that all replays list together. */
+  /** The total size limit for the partitions and dead letters that all replays list. */
   private static final int MAX_DETAIL_BYTES = 400 << 10;
 
   private ReplayRetention() {}
@@ -60,7 +62,10 @@ final class ReplayRetention {
         .toList();
   }
 
-  /** The next processing of a stage's dead letters begins where the last one has ended. */
+  /**
+   * Each stage's last completed {@code deadLetters} replay, which determines where the next one
+   * starts.
+   */
   private static List<Replay> lastDeadLetters(List<Replay> replays) {
     var last = new HashMap<String, Replay>();
     replays.stream()

@@ -15,7 +15,7 @@ public final class ReplayStatuses {
 
   private ReplayStatuses() {}
 
-  /** Null if there is no replay. */
+  /** Returns the status entries, or null if there are no replays. */
   public static List<ReplayStatus> of(List<Replay> replays) {
     return replays.isEmpty() ? null : replays.stream().map(ReplayStatuses::of).toList();
   }

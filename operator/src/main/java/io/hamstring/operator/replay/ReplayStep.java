@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Takes one replay one step further. Each step may be repeated, and the next one begins only when
- * the result is stored. So a request runs once, wherever the operator is interrupted.
+ * Advances a replay by one step. Each step is idempotent, and the next one begins only after the
+ * result is stored, so a request runs exactly once even if the operator is interrupted.
  *
  * @param unfinishedRollout why the stage's rollout has not ended
  * @param groups connects to the stage's consumer group
@@ -29,7 +29,10 @@ record ReplayStep(
     List<Replay> history,
     Instant now) {
 
-  /** A pod on a lost node never ends. Its worker is fenced like the others. */
+  /**
+   * How long to wait for the worker pods to terminate. A pod on a lost node never does, so its
+   * worker is then fenced like the others.
+   */
   private static final Duration MAX_STOP_TIME = Duration.ofSeconds(90);
 
   private static final int MAX_WITHOUT_BODY = 100;
@@ -79,7 +82,7 @@ record ReplayStep(
         : replay.in(Replay.Phase.FAILED, reason + advice, now);
   }
 
-  /** A request that cannot run stops no worker. */
+  /** Checks the request first, so that no worker is stopped for a request that cannot run. */
   private Replay check(Replay replay, ReplayRequest request) {
     if (request.action() == ReplayRequest.Action.DEAD_LETTERS && workers.hasState()) {
       return refused(replay, request, HAS_STATE, "");
@@ -124,7 +127,10 @@ record ReplayStep(
     }
   }
 
-  /** The ID is stored before the workers begin, so it does not show that they have finished. */
+  /**
+   * Describes which dead letters remain. The request ID is committed before the workers start, so
+   * it does not prove that they finished.
+   */
   private String remainingDeadLetters(Replay replay, OffsetPlanner planner) {
     if (replay.action() != ReplayRequest.Action.DEAD_LETTERS) {
       return "";
@@ -140,13 +146,19 @@ record ReplayStep(
             .formatted(remaining);
   }
 
-  /** The restore may have ended just before the request, or after its dry run. */
+  /**
+   * Ignores older database checks, because a database restore may have finished just before the
+   * request or after its dry run.
+   */
   private DatabaseGaps gapsFor(Replay replay) {
     var askedAt = replay.phase() == Replay.Phase.DRY_RUN ? now : replay.since();
     return DatabaseGaps.since(askedAt, workers.reports());
   }
 
-  /** A request that frees a waiting partition never waits, because the rollout may need it. */
+  /**
+   * A request that unblocks a partition never waits for the rollout, because the rollout may depend
+   * on it.
+   */
   private boolean needsFinishedRollout(ReplayRequest request) {
     return !request.isDryRun()
         && switch (request.action()) {

@@ -25,7 +25,10 @@ record RequestHistory(List<Entry> entries) {
    */
   record Entry(String idHash, String fingerprint) {}
 
-  /** Reads the history. It also has the latest ID, which is all that earlier releases store. */
+  /**
+   * Reads the history from the offset metadata. It includes the latest request ID, which is all
+   * that earlier releases store.
+   */
   static RequestHistory in(Collection<StageGroup.Offset> offsets) {
     var history = new RequestHistory(List.of());
     var texts = offsets.stream().map(StageGroup.Offset::metadata).toList();
@@ -44,7 +47,10 @@ record RequestHistory(List<Entry> entries) {
     return history;
   }
 
-  /** Empty if no request has run with this ID, and an empty text if its content is unknown. */
+  /**
+   * The fingerprint of the request that ran with this ID: empty if none did, and an empty string if
+   * its content is unknown.
+   */
   Optional<String> fingerprintOf(String id) {
     return find(hashOf(id)).map(Entry::fingerprint);
   }

@@ -26,13 +26,19 @@ public interface StageGroup extends AutoCloseable {
   /** Whether the cluster has this topic. */
   boolean hasTopic(String topic);
 
-  /** The first offsets with at least this timestamp; a partition without one is left out. */
+  /**
+   * For each partition, the first offset with a timestamp at or after {@code time}. Partitions
+   * without such a record are omitted.
+   */
   Map<Partition, Long> offsetsAt(Set<Partition> partitions, Instant time);
 
-  /** The group's offsets, without what open transactions would change. */
+  /** The group's committed offsets, ignoring offsets pending in open transactions. */
   Map<Partition, Offset> committed();
 
-  /** The group's offsets. It fails for a while if an open transaction may change one. */
+  /**
+   * The group's committed offsets. Throws a temporary failure while an open transaction may still
+   * change one.
+   */
   Map<Partition, Offset> stableOffsets();
 
   /** Fails if the group has a member that is not known to be a worker of this stage. */

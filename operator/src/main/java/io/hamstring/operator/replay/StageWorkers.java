@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The workers of a stage at one moment.
+ * A snapshot of a stage's workers.
  *
  * @param isScaledToZero whether the Deployment has no replicas, and no pod but terminating ones
  * @param hasPods whether any pod is left
- * @param reports the latest ones
+ * @param reports the workers' latest reports
  */
 public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerReport> reports) {
 

@@ -11,12 +11,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The moves of a replay in its status: as objects, or as a fifth of that text if they are many. */
+/**
+ * Stores the moves of a replay in its status: as objects or, if there are many, as packed strings
+ * of about a fifth of the size.
+ */
 final class StoredMoves {
 
   private static final int MAX_LISTED = 1000;
 
-  /** The names and the punctuation of a partition's JSON. */
+  /** The bytes taken by the field names and punctuation in one partition's JSON. */
   private static final int FIELD_BYTES = 66;
 
   private static final Pattern PACKED = Pattern.compile("(\\d{1,9}):(\\d{1,18}):(\\d{1,18})");
@@ -31,7 +34,7 @@ final class StoredMoves {
     }
   }
 
-  /** About as many bytes as the moves need in the status. */
+  /** The approximate size of the moves in the status, in bytes. */
   static int bytesOf(List<Replay.Move> moves) {
     return moves.size() > MAX_LISTED
         ? packed(moves).stream().mapToInt(String::length).sum()
@@ -66,7 +69,7 @@ final class StoredMoves {
     return move.partition().number() + ":" + move.from() + ":" + move.to();
   }
 
-  /** Empty if a move is incomplete. */
+  /** Reads the moves from a status; empty if any move is incomplete. */
   static Optional<List<Replay.Move>> in(ReplayStatus status) {
     if (status.packedPartitions != null) {
       return unpacked(status.packedPartitions);

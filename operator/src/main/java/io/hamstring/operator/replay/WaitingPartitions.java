@@ -6,15 +6,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The partitions in which a stage cannot continue, with the offsets at which they wait.
+ * The partitions in which a stage is blocked, with the offsets at which they are blocked.
  *
- * @param atRecord those that a record blocks
- * @param forDecision those whose state does not match their offset, or comes from an unproven
- *     version
+ * @param atRecord the partitions that are blocked by a record
+ * @param forDecision the partitions whose state does not match their offset, or was written by an
+ *     unproven version
  */
 record WaitingPartitions(Map<Partition, Long> atRecord, Map<Partition, Long> forDecision) {
 
-  /** After the stop no worker reports, but the moves of the check show what it has seen. */
+  /**
+   * Reconstructs the blocked partitions from the moves that were planned when the request was
+   * checked, because stopped workers no longer report them.
+   */
   static WaitingPartitions asChecked(Replay replay, ReplayRequest request) {
     var unmoved = new HashMap<Partition, Long>();
     replay.moves().stream()

@@ -27,13 +27,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Collects the evidence for each stage's {@link FrozenWorkerDetector}. After a missed heartbeat or
- * poll, it asks that worker, other workers and Kafka once a second. It sends no requests while all
- * workers answer. Only the methods of {@link Heartbeats.Listener} may be called on other threads
- * than the fencing thread.
+ * poll, it queries the suspected worker, other workers and Kafka once a second. It sends no
+ * requests while all workers answer. Only the methods of {@link Heartbeats.Listener} may be called
+ * on other threads than the fencing thread.
  *
- * <p>A failed poll counts because a new leader has no connection to a worker that is already lost,
- * and none goes through the proxy of a service mesh. The number of suspects is limited, because the
- * checks share a Kafka client with the fencing of dead workers.
+ * <p>A failed poll also raises a suspicion, because a newly elected operator has no heartbeat
+ * connection to a worker that is already lost, and workers behind a service mesh proxy have none
+ * either. The number of suspects is limited, because the checks share a Kafka client with the
+ * fencing of dead workers.
  */
 final class FrozenWorkerMonitor implements Heartbeats.Listener {
 
@@ -55,7 +56,7 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
    */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** What the monitor needs of the stages. */
+  /** The monitor's access to the watched stages. */
   interface Stages {
 
     /** The latest snapshot of a stage; empty if the stage is no longer watched. */

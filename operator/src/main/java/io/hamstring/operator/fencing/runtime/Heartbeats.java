@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a small request on the connection to one worker again and again, and reports when its
- * answer is late. It counts ticks, so a pause of the operator never makes an answer late. Used by
- * the thread of {@link WorkerConnections} only.
+ * Periodically sends a small request on the connection to one worker, and reports when the response
+ * is late. Time is counted in ticks, so a pause of the operator never makes a response late. Used
+ * only by the {@link WorkerConnections} thread.
  */
 final class Heartbeats {
 

@@ -13,7 +13,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 
-/** Gives replays the pods from the informers' caches, the latest reports, and Kafka. */
+/**
+ * Provides replays with the pods from the informer caches, the latest worker reports, and access to
+ * Kafka.
+ */
 public record ClusterEnvironment(WorkerPodCache pods, TelemetryStore telemetryStore, Clock clock)
     implements PipelineReplays.Environment {
 

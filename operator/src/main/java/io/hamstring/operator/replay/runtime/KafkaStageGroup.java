@@ -42,17 +42,17 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The consumer group of a stage, through an admin client of its own. Its calls block.
+ * Accesses a stage's consumer group through a dedicated admin client. All calls block.
  *
  * <p>It reads the offsets with and without {@code requireStable}, because the admin client leaves
  * out a partition with a pending offset, as if it had none.
  *
- * <p>It returns only what current brokers have responded. A stale broker cannot complete a write,
- * but a write that follows its response could succeed at the current coordinator.
+ * <p>It discards responses from stale brokers. A stale broker cannot complete a write, but a write
+ * based on its response could succeed at the current coordinator.
  */
 public final class KafkaStageGroup implements StageGroup {
 
-  /** Each attempt excludes the stale brokers that have responded to it. */
+  /** Each attempt excludes the stale brokers that responded to earlier attempts. */
   private static final int MAX_READ_ATTEMPTS = 3;
 
   private final StaleBrokerGuard staleGuard = new StaleBrokerGuard();
@@ -196,7 +196,10 @@ public final class KafkaStageGroup implements StageGroup {
     }
   }
 
-  /** Where brokers cannot list them, they time out, and {@link #stableOffsets} waits for that. */
+  /**
+   * Lists the open transactions, or none if the brokers do not support listing them. In that case
+   * the transactions time out, and {@link #stableOffsets} fails until they have.
+   */
   private Collection<TransactionListing> openTransactions() {
     var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
     Supplier<Future<Collection<TransactionListing>>> listed =
@@ -290,7 +293,10 @@ public final class KafkaStageGroup implements StageGroup {
     throw ReplayException.temporary("cannot " + what + ": " + MaybeUnknownLong.UNVERIFIED);
   }
 
-  /** Waits for the response. A missing topic may be newer than a stale broker's metadata. */
+  /**
+   * Waits for the response, and returns whether a stale broker could have made it wrong. That
+   * includes a missing topic, which may be newer than a stale broker's metadata.
+   */
   private static boolean dependsOnTheBroker(Future<?> response) {
     try {
       response.get();
@@ -307,7 +313,7 @@ public final class KafkaStageGroup implements StageGroup {
     return ReplayException.temporary("the operator was stopped");
   }
 
-  /** The client's own timeout ends each call. */
+  /** Each call is bounded by the admin client's own timeout. */
   private static <T> T await(String what, Future<T> answer) {
     try {
       return answer.get();
