@@ -21,15 +21,16 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The spec with which the workers of a pipeline run. It is kept in {@code status.memory}, because
- * an edit that cannot be applied replaces the only other copy.
+ * The spec with which the workers of a pipeline run. It is stored in {@code status.memory}, because an edit overwrites {@code spec} even if the edit cannot be applied.
  *
- * @param uid of the pipeline; a status that a backup restores into another resource does not count
+ * @param uid the pipeline's UID, so that a status restored from a backup into another resource is ignored
  * @param spec JSON, compressed with gzip and encoded with Base64
  */
 public record AppliedSpec(String uid, long generation, String spec) {
 
-  /** More than the API server accepts for a whole object. */
+  /**
+   * The limit for the decompressed spec, which is more than the API server accepts for a whole object.
+   */
   private static final int MAX_BYTES = 4 << 20;
 
   private static final ObjectMapper MAPPER = Mappers.acrossReleases().build();
@@ -55,26 +56,31 @@ public record AppliedSpec(String uid, long generation, String spec) {
   }
 
   /**
-   * Whether nobody has edited the pipeline since. Its spec may differ all the same, because the API
-   * server adds the defaults of a new CRD.
+   * Whether the pipeline has not been edited since this spec was applied. The resource's spec may still differ, because the API server adds the defaults of a new CRD.
    */
   public boolean isCurrentIn(HamstringPipeline resource) {
     return Objects.equals(uid, resource.getMetadata().getUid())
         && generation == generationOf(resource);
   }
 
-  /** What was applied last according to the stored status; empty if nothing was. */
+  /**
+   * The last applied spec according to the stored status; empty if none was applied.
+   */
   public static Optional<AppliedSpec> in(HamstringPipeline resource) {
     return stored(resource)
         .or(() -> isCurrentSpecRunning(resource) ? Optional.of(of(resource)) : Optional.empty());
   }
 
-  /** Whether a status has an applied spec, be it that of another resource. */
+  /**
+   * Whether the status contains an applied spec, even one that belongs to another resource.
+   */
   public static boolean isStoredIn(HamstringPipelineStatus status) {
     return appliedIn(status).isPresent();
   }
 
-  /** It is read on its own, so that a symptom of a later release does not hide it. */
+  /**
+   * Reads only the applied spec from {@code status.memory}, so that an unknown symptom from a later release cannot make it unreadable.
+   */
   public static Optional<AppliedSpec> appliedIn(HamstringPipelineStatus status) {
     if (status == null || status.memory == null) {
       return Optional.empty();
@@ -105,8 +111,7 @@ public record AppliedSpec(String uid, long generation, String spec) {
   }
 
   /**
-   * The pipeline with the spec whose exclusive names it has or is about to get; empty if they were
-   * refused.
+   * Returns the pipeline with the spec whose exclusive names it owns or is about to claim; empty if its claim was refused.
    */
   public static Optional<HamstringPipeline> withEffectiveSpec(HamstringPipeline resource) {
     var applied = stored(resource);

@@ -28,11 +28,10 @@ record ConfigMapUsers(KubernetesClient client) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigMapUsers.class);
 
   /**
-   * Asks the API server, so that the operator needs no cache of ReplicaSets.
-   *
-   * @param deployments the Deployments that stay
-   * @param leftOver the ConfigMaps in question; pods are listed only if no template has one of them
-   * @return empty if the answer is unknown
+   * Returns the names of the ConfigMaps in use. It queries the API server, so that the operator does not have to cache ReplicaSets.
+   * @param deployments the Deployments that are kept
+   * @param leftOver the ConfigMaps to be deleted; pods are listed only if at least one of these is in no pod template
+   * @return empty if the pods or ReplicaSets cannot be listed
    */
   Optional<Set<String>> namesInUse(
       HamstringPipeline owner, List<Deployment> deployments, Set<String> leftOver) {

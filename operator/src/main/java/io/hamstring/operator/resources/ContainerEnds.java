@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads when and why a pod's worker, its sidecar or the whole pod has ended. */
+/**
+ * Reads when and why a pod's worker, its sidecar or the whole pod terminated.
+ */
 final class ContainerEnds {
 
   /** Exit code of the JVM after an OutOfMemoryError. */
@@ -26,7 +28,9 @@ final class ContainerEnds {
 
   private ContainerEnds() {}
 
-  /** Whether the pod never runs again. Kubernetes keeps evicted pods, possibly for weeks. */
+  /**
+   * Whether the pod is in a terminal phase. Kubernetes keeps evicted pods, possibly for weeks.
+   */
   static boolean hasFinished(Pod pod) {
     var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
     return "Failed".equals(phase) || "Succeeded".equals(phase);
@@ -46,8 +50,7 @@ final class ContainerEnds {
   }
 
   /**
-   * The later end. Of two that are one crash, a container that ran out of memory shows the cause,
-   * and otherwise the worker's log does.
+   * Picks the later termination. If both belong to the same crash, a container that ran out of memory is the likely cause. Otherwise the worker is picked, because its log shows the cause.
    */
   private static ContainerEnd moreRelevant(ContainerEnd one, ContainerEnd other) {
     Comparator<ContainerEnd> order =
@@ -62,7 +65,9 @@ final class ContainerEnds {
     return WorkerPodConstants.CONTAINER.equals(container);
   }
 
-  /** Users can rename the sidecar, but it always has the variable with its port. */
+  /**
+   * Users can rename the sidecar, so it is identified by the environment variable with its port.
+   */
   static boolean isSidecar(Pod pod, String container) {
     return Stream.ofNullable(pod.getSpec())
         .flatMap(
@@ -103,7 +108,9 @@ final class ContainerEnds {
     return end.getExitCode() == null ? null : new ContainerExit(end.getExitCode(), end.getReason());
   }
 
-  /** The kubelet may have removed the containers, and their times with them. */
+  /**
+   * When the pod finished. The {@code Ready} condition also counts, because the kubelet may have removed the containers and their timestamps.
+   */
   private static Instant finishedAt(Pod pod, ContainerEnd latest) {
     var unready =
         WorkerPodReader.condition(pod, "Ready")
@@ -114,7 +121,7 @@ final class ContainerEnds {
   }
 
   /**
-   * Empty if a worker stopped in time after it exceeded a storage limit. Only an Event says that.
+   * The kubelet's reason for ending the pod. Empty if a worker was evicted for exceeding a storage limit and shut down in time, because only an Event states that reason.
    */
   private static String kubeletReason(Pod pod) {
     var status = pod.getStatus();

@@ -7,20 +7,21 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The fields of a Deployment that the operator can change without its pod template.
+ * The fields of a Deployment that the operator can change without touching its pod template.
  *
- * @param mayRunOldTemplate whether it gets these replicas even if the planned template is refused
+ * @param mayRunOldTemplate whether the Deployment is scaled to these replicas even if the planned template is rejected
  */
 public record DeploymentDecision(
     String name, Replicas replicas, boolean isHalted, boolean mayRunOldTemplate) {
 
   /**
-   * Annotation: the number of replicas before the operator set it to 0. It is on the Deployment, so
-   * that both change in one write.
+   * Annotation: the number of replicas before the operator set it to 0. It is on the Deployment, so that it changes atomically with the replica count.
    */
   public static final String REPLICAS_BEFORE_STOP = "hamstring.io/replicas-before-none";
 
-  /** Annotation: it was the operator that paused the Deployment, and not a person. */
+  /**
+   * Annotation that marks a Deployment as paused by the operator, not by a user.
+   */
   static final String HALTED = "hamstring.io/halted";
 
   boolean stops() {
@@ -28,10 +29,8 @@ public record DeploymentDecision(
   }
 
   /**
-   * A JSON merge patch; empty if the Deployment needs none.
-   *
-   * @param isApplied false if it lacks the planned template. It then stays paused, because it would
-   *     roll out the halted one
+   * Returns a JSON merge patch; empty if the Deployment requires none.
+   * @param isApplied whether the Deployment has the planned template. If not, it stays paused, because resuming it would roll out the halted template
    */
   Optional<String> patchFor(Deployment live, boolean isApplied) {
     var patch = JsonNodeFactory.instance.objectNode();
@@ -52,7 +51,8 @@ public record DeploymentDecision(
       patch.withObject("/metadata/annotations").putNull(HALTED);
     }
     if (!isApplied && !patch.isEmpty()) {
-      // Otherwise, after an undo of the edit, this patch would look like somebody else's change.
+      // Clear the hash. Otherwise, if the edit is reverted, this patch would look like an external
+      // change.
       patch.withObject("/metadata/annotations").putNull(ResourceApplier.APPLIED_HASH);
     }
     return patch.isEmpty() ? Optional.empty() : Optional.of(patch.toString());

@@ -19,16 +19,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Makes objects smaller before an informer keeps them. The objects of one informer are mostly
- * alike, so they share their equal parts. Nobody may change a cached object; change a copy.
+ * Reduces the memory footprint of objects before an informer caches them. The objects of one informer are mostly alike, so equal parts are shared between them. Never modify a cached object; modify a copy.
  *
- * <p>Otherwise these objects would take more than half of the heap.
+ * <p>Without compaction, these objects would take more than half of the heap.
  */
 final class ObjectCompactor {
 
   /**
-   * Identifies a part. The part's own {@code hashCode} computes quantities, which can fail or take
-   * long. The hash has its full length, because a collision would mix the pods of two tenants.
+   * Identifies a shared part by its type and JSON hash. The part's own {@code hashCode} evaluates quantities, which can fail or be slow. The hash is not truncated, because a collision would mix up the pods of two tenants.
    */
   private record Content(Class<?> type, HashCode json) {}
 
@@ -39,7 +37,9 @@ final class ObjectCompactor {
     this.serialization = serialization;
   }
 
-  /** Also removes {@code managedFields}, which are large and which the operator never reads. */
+  /**
+   * Compacts the object in place, and removes {@code managedFields}, which are large and which the operator never reads.
+   */
   <R extends HasMetadata> R compact(R object) {
     object.getMetadata().setManagedFields(List.of());
     compact(object.getMetadata());
@@ -84,7 +84,7 @@ final class ObjectCompactor {
     return parts == null ? null : parts.stream().map(this::shared).toList();
   }
 
-  // The content includes the type.
+  // The cast is safe because the map key includes the part's class.
   @SuppressWarnings("unchecked")
   private <T> T shared(T part) {
     if (part == null) {

@@ -28,7 +28,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The live Deployment of a stage and its pods, as far as a rollout is concerned. */
+/**
+ * A stage's live Deployment and its pods, reduced to what a rollout requires.
+ */
 public final class StageDeployment {
 
   private final Deployment deployment;
@@ -45,7 +47,9 @@ public final class StageDeployment {
     this.cache = cache;
   }
 
-  /** The cached object, which nobody may change. */
+  /**
+   * The cached Deployment, which must not be modified.
+   */
   public Deployment object() {
     return deployment;
   }
@@ -68,7 +72,9 @@ public final class StageDeployment {
     return pods.stream().map(WorkerPodReader::read).toList();
   }
 
-  /** The settings of the pods that have another version than the Deployment. */
+  /**
+   * The worker settings of the pods whose version differs from the Deployment's.
+   */
   Stream<WorkerSettings> earlierSettings() {
     var versions = new HashSet<>(Set.of(version()));
     return pods.stream()
@@ -77,9 +83,8 @@ public final class StageDeployment {
   }
 
   /**
-   * The same pods for the planner.
-   *
-   * @param polls by the name of the pod
+   * The pods in the form that the rollout planner uses.
+   * @param polls looks up a pod's last poll by pod name
    */
   public List<StagePod> pods(Function<String, Optional<StagePod.Poll>> polls) {
     return pods.stream()
@@ -95,9 +100,8 @@ public final class StageDeployment {
   }
 
   /**
-   * The Deployment for the planner.
-   *
-   * @param proven the pod template of the proven version, if that is another one
+   * The Deployment in the form that the rollout planner uses.
+   * @param proven the pod template of the proven version, if that differs from the Deployment's version
    */
   public LiveStage.Deployment describe(Optional<Wiring> wiring, Optional<PodTemplateSpec> proven) {
     var status = Objects.requireNonNullElseGet(deployment.getStatus(), DeploymentStatus::new);
@@ -118,7 +122,9 @@ public final class StageDeployment {
     return pods == null ? 0 : pods;
   }
 
-  /** Earlier releases noted no number on a Deployment that they created without replicas. */
+  /**
+   * The replica count before the operator scaled the Deployment to zero. Earlier releases did not annotate a Deployment that they created with zero replicas, so its count defaults to 1.
+   */
   public OptionalInt replicasBeforeStop() {
     var metadata = deployment.getMetadata();
     var noted = metadata.getAnnotations().get(DeploymentDecision.REPLICAS_BEFORE_STOP);
@@ -155,7 +161,9 @@ public final class StageDeployment {
         .findFirst();
   }
 
-  /** "kubectl rollout restart" changes the template, but not its hash. */
+  /**
+   * Describes what the rollout changes. Note that {@code kubectl rollout restart} changes the pod template, but not the template hash.
+   */
   private String change(Optional<PodTemplateSpec> proven) {
     return proven
         .map(old -> version(old.getMetadata(), old.getSpec()))

@@ -11,7 +11,7 @@ public interface StagePodSource {
   Optional<StagePods> withStandbys(StageKey stage, String deploymentName, int standby);
 
   /**
-   * Sets the annotation pod-deletion-cost of a pod; may be slow.
+   * Sets a pod's {@code pod-deletion-cost} annotation; may be slow.
    *
    * @param cost Kubernetes deletes pods with the lowest cost first
    */

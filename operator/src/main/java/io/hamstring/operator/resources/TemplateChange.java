@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Names what a rollout changes. It names no values of settings, because they may be secret. */
+/**
+ * Describes what a rollout changes. Setting values are omitted because they may be secret.
+ */
 final class TemplateChange {
 
   private static final int MAX_NAMES = 5;
@@ -27,7 +29,9 @@ final class TemplateChange {
    */
   record Version(Map<String, String> annotations, PodSpec pod, String config) {}
 
-  /** Such as {@code the image of container worker, the setting stage.config.keyBy}. */
+  /**
+   * Lists the changes, for example {@code the command of container worker, the setting stage.config.keyBy}.
+   */
   static String between(Version old, Version current) {
     var changes = new ArrayList<String>();
     containersOf(current.pod())
@@ -73,7 +77,8 @@ final class TemplateChange {
         || !old.getArgs().equals(current.getArgs())) {
       changes.add("the command" + of);
     }
-    // Admission webhooks add variables to pods, so only those of the template count.
+    // Admission webhooks add environment variables to pods, so only the template's variables are
+    // compared.
     current.getEnv().stream()
         .filter(variable -> variable.getValueFrom() == null && !old.getEnv().contains(variable))
         .forEach(variable -> changes.add("the variable " + variable.getName() + of));

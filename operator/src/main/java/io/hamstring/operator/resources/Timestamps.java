@@ -9,7 +9,9 @@ public final class Timestamps {
 
   private Timestamps() {}
 
-  /** Empty if the text is null or no timestamp. */
+  /**
+   * Parses a timestamp; empty if the text is null or invalid.
+   */
   public static Optional<Instant> parse(String text) {
     try {
       return Optional.ofNullable(text).map(Instant::parse);

@@ -18,7 +18,9 @@ final class WatchGaps {
     this.nanoTime = nanoTime;
   }
 
-  /** Notes the state of a namespace's watch, and returns whether it is open or has just been. */
+  /**
+   * Records the state of a namespace's watch, and returns whether it is open or closed only recently.
+   */
   boolean isWorking(String namespace, boolean isOpen) {
     if (isOpen) {
       closedSince.remove(namespace);

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an unexpected error in the pipeline that caused it, on threads that all pipelines share. It
- * logs and counts the error.
+ * Confines an unexpected error to the pipeline that caused it, on threads that all pipelines share.
+ * The error is logged and counted.
  */
 public final class ErrorBoundary {
 
@@ -23,12 +23,14 @@ public final class ErrorBoundary {
 
   private ErrorBoundary() {}
 
-  /** The numbers of errors since the process started, by the simple name of their class. */
+  /** The error counts since the process started, by simple class name. */
   public static Map<String, Long> counts() {
     return Map.copyOf(COUNTS);
   }
 
-  /** The result of the work, or after an error that of {@code fallback}. */
+  /**
+   * Returns the result of {@code work}, or the result of {@code fallback} if {@code work} throws.
+   */
   public static <T> T call(
       PipelineKey pipeline, Supplier<T> work, Function<Throwable, T> fallback) {
     try {

@@ -5,19 +5,22 @@ import com.google.common.collect.SetMultimap;
 import java.util.Collection;
 import java.util.Set;
 
-/** Finds the values of a key and the keys of a value without visiting others. Thread-safe. */
+/**
+ * A bidirectional multimap, which finds the values of a key and the keys of a value without a scan.
+ * Thread-safe.
+ */
 public final class Index<K, V> {
 
   private final SetMultimap<K, V> valuesByKey = HashMultimap.create(0, 1);
   private final SetMultimap<V, K> keysByValue = HashMultimap.create();
 
-  /** Lists the value under these keys, too. */
+  /** Adds these keys to the value's existing keys. */
   public synchronized void add(V value, Collection<K> keys) {
     keysByValue.putAll(value, keys);
     keys.forEach(key -> valuesByKey.put(key, value));
   }
 
-  /** Lists the value under these keys only, and returns the keys that it had. */
+  /** Replaces the value's keys, and returns its previous keys. */
   public synchronized Set<K> replace(V value, Collection<K> keys) {
     var before = keysByValue.removeAll(value);
     before.forEach(key -> valuesByKey.remove(key, value));

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Reports when a client has written a Lease, and then has not renewed it in time. The leader
+ * Detects that the operator has acquired a Lease but has not renewed it in time. The leader
  * election of fabric8 7.9.0 checks its deadline only between requests. So a leader that is cut off
  * would stay active for minutes, and write its outdated view when its network returns.
  */
@@ -50,7 +50,10 @@ public final class LeaseWatchdog implements Interceptor, AutoCloseable {
     this.timer = timer;
   }
 
-  /** The others count from the time in the request, and a repeated request has the same one. */
+  /**
+   * Records when a Lease write was first sent. Other candidates measure the expiry from the renewal
+   * time in the request, which a retry of the request does not change.
+   */
   @Override
   public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
     if (writesLease(request)) {

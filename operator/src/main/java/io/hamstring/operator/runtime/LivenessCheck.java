@@ -8,14 +8,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the faults that only a restart of the operator repairs: a watch that has ended for good, or
- * a blocked thread that all pipelines need. An outage of Kafka or of the API server is none.
+ * Detects the faults that only an operator restart can fix: a watch that has stopped permanently,
+ * or a blocked thread that all pipelines depend on. A Kafka or API server outage is not such a
+ * fault.
  */
 public final class LivenessCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(LivenessCheck.class);
 
-  /** The checked threads wait for no server, so their tasks take milliseconds. */
+  /** The monitored threads make no blocking remote calls, so their tasks take milliseconds. */
   private static final Duration MAX_TASK_TIME = Duration.ofMinutes(1);
 
   private final Supplier<Stream<InformerHealthIndicator>> informers;
@@ -28,8 +29,8 @@ public final class LivenessCheck {
   }
 
   /**
-   * Whether the started operator can do its work; if not, the log says why. An informer without
-   * permissions keeps running.
+   * Whether the started operator can do its work; if not, the log says why. An informer that lacks
+   * permissions keeps running, so it does not fail this check.
    */
   public boolean isLive() {
     if (informers.get().anyMatch(informer -> !informer.isRunning())) {

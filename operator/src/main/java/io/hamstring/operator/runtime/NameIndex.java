@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Leads from an {@link ExclusiveResources exclusive name}, with or without its Kafka address, to
- * the pipelines that have it, want it or had it. The caller checks these few, and no other
- * pipeline. Thread-safe.
+ * Maps an {@link ExclusiveResources exclusive name}, with or without its Kafka address, to the
+ * pipelines that own, request or previously owned it, so that callers check only these candidates.
+ * Thread-safe.
  *
- * <p>A name stays until its pipeline is deleted, because a worker of an earlier spec can start
- * again.
+ * <p>A name stays in the index until its pipeline is deleted, because a worker of an earlier spec
+ * can restart.
  */
 public final class NameIndex {
 

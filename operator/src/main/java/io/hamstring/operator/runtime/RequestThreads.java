@@ -7,9 +7,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The threads of an HTTP server of the JDK, which occupies one from the first byte of a request. If
- * all are in use, a new request ends the oldest one, so unfinished requests cannot block the
- * server.
+ * The executor for the JDK's HTTP server, which occupies a thread from the first byte of a request.
+ * If all threads are in use, a new request aborts the oldest one, so incomplete requests cannot
+ * block the server.
  */
 public final class RequestThreads implements Executor, AutoCloseable {
 
@@ -17,7 +17,7 @@ public final class RequestThreads implements Executor, AutoCloseable {
 
   private final ExecutorService threads;
 
-  // The oldest first.
+  // The threads that are handling a request, the oldest request first.
   private final Set<Thread> busy = new LinkedHashSet<>();
 
   /** Starts threads with this name when they are needed. */
@@ -42,7 +42,7 @@ public final class RequestThreads implements Executor, AutoCloseable {
     if (busy.size() >= MAX_REQUESTS) {
       var oldest = busy.iterator().next();
       busy.remove(oldest);
-      // This closes the connection on which the thread waits.
+      // The interrupt closes the connection on which the thread is blocked.
       oldest.interrupt();
     }
     busy.add(Thread.currentThread());

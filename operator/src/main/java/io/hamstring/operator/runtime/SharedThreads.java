@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Threads that exist only while there is work. A task never waits for a free one, so a call that
- * blocks delays no other. After it was closed, it ignores new tasks.
+ * An unbounded thread pool whose threads exit when idle. A task never waits for a free thread, so a
+ * blocking call delays no other task. New tasks are ignored once the pool is closed.
  */
 public final class SharedThreads implements Executor, AutoCloseable {
 

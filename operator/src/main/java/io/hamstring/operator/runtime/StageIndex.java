@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The stages that a controller watches, each with its settings. One thread uses it. */
+/** The stages that a controller watches, each with its settings. Not thread-safe. */
 public final class StageIndex<C> {
 
   private final Function<C, StageKey> keyOf;

@@ -12,7 +12,10 @@ public final class TimeLimit {
 
   private TimeLimit() {}
 
-  /** Runs the work on a new thread with this name. The work must end by itself some time. */
+  /**
+   * Runs the work on a new thread with this name. The work must eventually finish on its own,
+   * because it may ignore the interrupt at the timeout.
+   */
   public static <T> T call(String name, Duration limit, Callable<T> work)
       throws InterruptedException, ExecutionException, TimeoutException {
     var task = new FutureTask<>(work);

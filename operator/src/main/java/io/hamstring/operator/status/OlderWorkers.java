@@ -6,10 +6,13 @@ import java.lang.module.ModuleDescriptor.Version;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Warns about a stage whose own image was built on an older worker, which no upgrade replaces. */
+/**
+ * Warns about a stage whose custom image is based on an older worker release, because an operator
+ * upgrade does not replace that image.
+ */
 record OlderWorkers(String operatorRelease) {
 
-  /** All workers that report no release had this one. */
+  /** The release of all workers that do not report their release. */
   private static final String UNREPORTED = "0.1.0-SNAPSHOT";
 
   private static final Pattern RELEASE =
@@ -19,7 +22,7 @@ record OlderWorkers(String operatorRelease) {
     if (stage.template().worker().getImage() == null) {
       return Optional.empty();
     }
-    // During a rollout, the newest worker is that of the image in the spec.
+    // During a rollout, the newest worker release is assumed to be the one in the spec's image.
     return observation
         .reports()
         .map(report -> Optional.ofNullable(report.diagnostics().release()).orElse(UNREPORTED))

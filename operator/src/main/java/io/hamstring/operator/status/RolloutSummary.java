@@ -20,7 +20,7 @@ public enum RolloutSummary {
   ROLLED_BACK("RolledBack"),
   QUEUED("Queued"),
   ROLLING_OUT("RollingOut"),
-  /** No worker is left to replace, but a version has not passed its trial. */
+  /** All workers have been replaced, but a version has not passed its trial. */
   UNTESTED("Untested"),
   PROVEN("Proven");
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells a stage that sleeps or wakes from one that a user has stopped. */
+/** Distinguishes a stage that is sleeping or waking from one that a user has stopped. */
 final class SleepingWorkers {
 
   private static final String NOT_SCALED =
@@ -20,7 +20,9 @@ final class SleepingWorkers {
 
   private SleepingWorkers() {}
 
-  /** The workers of each stage as the conditions count them. */
+  /**
+   * Returns each stage's worker status, adjusted for sleeping and waking, as the conditions use it.
+   */
   static List<StageWorkerStatus> in(
       Pipeline pipeline,
       List<StageWorkerStatus> counted,
@@ -37,7 +39,10 @@ final class SleepingWorkers {
     return workers;
   }
 
-  /** A stage that should wake lacks a worker, even if its Deployment still has no replicas. */
+  /**
+   * A stage that should wake counts as missing a worker, even if its Deployment still has no
+   * replicas.
+   */
   private static StageWorkerStatus of(
       StageWorkerStatus counted, StagePlan plan, Optional<ScalingDecision> scaling) {
     if (plan.phase() == StagePhase.SLEEPING) {

@@ -31,7 +31,10 @@ final class StoredProblems {
     return Optional.ofNullable(byStage(status, type).get(stage));
   }
 
-  /** A block has an alert of its own, so it is also new after dead letters. */
+  /**
+   * Whether a problem is new. A reason with its own alert, such as a blocked partition, is also new
+   * if the same condition previously had another reason, such as dead letters.
+   */
   static boolean isNew(PipelineCondition was, PipelineCondition is) {
     return was == null || Trait.OWN_ALERT.appliesTo(is.reason) && !is.reason.equals(was.reason);
   }

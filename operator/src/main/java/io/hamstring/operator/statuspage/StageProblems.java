@@ -15,7 +15,10 @@ public final class StageProblems {
 
   private StageProblems() {}
 
-  /** A cause stops its stage if one of its consequences does. */
+  /**
+   * Groups the symptoms by cause. A cause counts as stopping the stage if any of its consequences
+   * does.
+   */
   public static List<Problem> of(String stage, Map<SymptomType, ReportedCondition> active) {
     var observed = new EnumMap<SymptomType, ObservedCondition>(SymptomType.class);
     active.forEach((type, symptom) -> observed.put(type, symptom.observed()));
