@@ -10,33 +10,36 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Samples of a stage's offsets, which show when its waiting records arrived. A sample is dropped
- * when all its records are processed, and older ones lie further apart. So a stage that keeps up
- * has one or two. Immutable.
+ * Samples of a stage's offsets, which show when its unprocessed records arrived. A sample is
+ * dropped once all its records are processed, and older samples are spaced further apart. A stage
+ * that keeps up therefore has only one or two samples. Immutable.
  */
 public final class BacklogHistory {
 
   static final BacklogHistory EMPTY = new BacklogHistory(List.of(), List.of(), null);
 
-  /** Enough for more than a day. */
+  /** Enough samples to cover more than a day. */
   private static final int MAX_SAMPLES = 100;
 
   /** The distance between two samples is at most their age divided by this. */
   private static final int RESOLUTION = 6;
 
-  /** After a longer time without offsets, it is unknown when records arrived. */
+  /** After a longer gap between samples, the arrival times are unknown and the history restarts. */
   private static final Duration MAX_GAP = Duration.ofMinutes(2);
 
   private final List<Partition> partitions;
   private final List<Sample> samples;
 
-  // All records that had arrived at this time are processed; null if no such time is known.
+  // All records that had arrived by this time have been processed; null if no such time is known.
   private final Instant processedUntil;
 
-  /** Has arrays in the order of the partitions, because thousands of stages can lag at once. */
+  /**
+   * The offsets at one poll, in the order of {@link #partitions}. Arrays save memory, because
+   * thousands of stages can lag at once.
+   */
   private record Sample(Instant at, long[] ends, long[] positions) {}
 
-  /** How many offsets became readable in some time, and how many the stage committed. */
+  /** How many offsets became readable, and how many the stage committed, during {@code time}. */
   public record Flow(long arrived, long processed, Duration time) {
 
     public boolean hasLagShrunk() {
@@ -115,17 +118,20 @@ public final class BacklogHistory {
     return samples.get(samples.size() - 1);
   }
 
-  /** The partitions that the other methods know, sorted. */
+  /** The sampled partitions, sorted. The other methods accept only these. */
   public List<Partition> partitions() {
     return partitions;
   }
 
-  /** How long the partition's oldest record has waited at least. */
+  /** A lower bound on how long the partition's oldest unprocessed record has waited. */
   public Duration waitIn(Partition partition) {
     return Duration.between(firstSeen(partition).orElse(newest().at), newest().at);
   }
 
-  /** Whether it is known that no record has waited for longer than this, or than one poll. */
+  /**
+   * Whether it is known that no record has waited longer than {@code wait}, or longer than one poll
+   * interval.
+   */
   public boolean hasCaughtUp(Duration wait) {
     if (samples.isEmpty()) {
       return false;
@@ -143,7 +149,10 @@ public final class BacklogHistory {
         .findFirst();
   }
 
-  /** The flow since the newest sample of this age, or since the oldest one. */
+  /**
+   * The partition's flow since the newest sample that is at least {@code time} old, or since the
+   * oldest sample if there is none.
+   */
   public Flow flowIn(Partition partition, Duration time) {
     int index = Collections.binarySearch(partitions, partition);
     var last = newest();

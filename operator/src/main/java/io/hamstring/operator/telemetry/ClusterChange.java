@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells from the first two polls of another cluster at the same address which offsets it has
- * brought along. Running workers may have committed there before these polls.
+ * Determines which committed offsets were carried over when a different Kafka cluster appears at
+ * the same address. It uses the first two polls of the new cluster, although running workers may
+ * already have committed there before these polls.
  */
 final class ClusterChange {
 
@@ -24,7 +25,9 @@ final class ClusterChange {
   private final Set<Partition> withOffset;
 
   /**
-   * @param formerAnsweredAt when the former cluster has answered last, or null if that is unknown
+   * Compares the first two polls of the new cluster.
+   *
+   * @param formerAnsweredAt when the former cluster last responded, or null if unknown
    */
   ClusterChange(OffsetOrigins first, StageObservation second, Instant formerAnsweredAt) {
     this.second = second;
@@ -50,12 +53,18 @@ final class ClusterChange {
     return !withOffset.isEmpty();
   }
 
-  /** Offsets that one of Kafka's tools has set are no copy. */
+  /**
+   * Whether a worker committed any of the offsets. Offsets that were set with a Kafka tool do not
+   * count as copied.
+   */
   boolean hasOffsetOfWorker() {
     return withOffset.stream().anyMatch(one -> second.origins().of(one).isOfWorker());
   }
 
-  /** The former offsets that are missing. A mirror copies none for a partition without records. */
+  /**
+   * The former offsets that the new cluster is missing. Empty partitions are ignored as long as any
+   * offset was carried over, because a mirror copies no offset for them.
+   */
   List<Fall> lackingOf(KnownPositions former) {
     var lacking =
         second.partitions().entrySet().stream()

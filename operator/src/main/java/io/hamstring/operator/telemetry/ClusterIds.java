@@ -4,20 +4,25 @@ import io.hamstring.operator.spec.Pipeline;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Tells which Kafka cluster is behind the addresses of a pipeline. No method waits for Kafka. */
+/**
+ * Identifies the Kafka cluster behind a pipeline's bootstrap servers. No method blocks on Kafka.
+ */
 public interface ClusterIds {
 
-  /** The ID for a pipeline that is polled; empty until its cluster has answered. */
+  /** The cluster ID of a polled pipeline; empty until its cluster has responded. */
   Optional<String> ofRunning(PipelineKey pipeline);
 
-  /** The latest answer for a spec that is not applied yet. Repeat the call until it has an ID. */
+  /**
+   * The latest lookup result for a spec that is not applied yet. Repeat the call until the result
+   * has an ID.
+   */
   Answer ask(Pipeline pipeline);
 
-  /** Drops the answer for this pipeline. */
+  /** Discards the lookup result for this pipeline. */
   void forget(PipelineKey pipeline);
 
   /**
-   * What a cluster has answered.
+   * The result of a cluster ID lookup.
    *
    * @param id null if it is unknown
    * @param knownFor how long the ID has been known

@@ -5,14 +5,15 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * The latest end of a pod's worker or sidecar, as the kubelet reports it. If both ended together,
- * it is the end that explains more.
+ * The latest termination of a pod's worker or sidecar container, as reported by the kubelet. If
+ * both terminated together, it is the termination that better explains the crash.
  *
- * @param count how often that container has ended in this pod
- * @param at by the node's clock, or null if unknown
- * @param isOutOfMemory whether it exceeded its memory limit or filled its heap
- * @param sidecar the name of the container if it is the sidecar, else null
- * @param eviction the kubelet's reason, possibly empty, if the whole pod has finished; else null
+ * @param count how often that container has terminated in this pod
+ * @param at the termination time by the node's clock, or null if unknown
+ * @param isOutOfMemory whether the container exceeded its memory limit or filled its heap
+ * @param sidecar the container name if it is the sidecar, otherwise null
+ * @param eviction the kubelet's reason, possibly empty, if the whole pod has finished; otherwise
+ *     null
  * @param exit the exit status, or null if it is unknown or the whole pod has finished
  */
 public record ContainerEnd(
@@ -25,16 +26,17 @@ public record ContainerEnd(
 
   public static final ContainerEnd NONE = new ContainerEnd(0, null, false);
 
-  /** One kill or node failure ends the containers of a pod within this time. */
+  /** A single kill or node failure terminates all containers of a pod within this time. */
   private static final Duration SAME_CRASH = Duration.ofSeconds(5);
 
-  /** The end of a worker that the kubelet starts again. */
+  /** Creates the termination of a worker container that the kubelet restarts. */
   public ContainerEnd(int count, Instant at, boolean isOutOfMemory) {
     this(count, at, isOutOfMemory, null, null, null);
   }
 
   /**
-   * Whether the worker and the sidecar of a pod ended together at these times, which can be null.
+   * Whether a pod's worker and sidecar, given their termination times, terminated together. Either
+   * time may be null.
    */
   public static boolean areOneCrash(Instant one, Instant other) {
     return one != null
@@ -47,12 +49,13 @@ public record ContainerEnd(
     if (earlier.count == 0 || Objects.equals(sidecar, earlier.sidecar)) {
       return Math.max(0, count - earlier.count);
     }
-    // The kubelet can drop a container's last state, which uncovers an older end or none.
+    // The kubelet can drop a container's last state, so that the latest termination is an older
+    // one, or none.
     boolean isNew = at != null && (earlier.at == null || at.isAfter(earlier.at.plus(SAME_CRASH)));
     return isNew ? 1 : 0;
   }
 
-  /** The field of a stage with the memory limit of its sidecar or its worker. */
+  /** The path of the stage field that sets the memory limit of the sidecar or the worker. */
   public static String memoryField(boolean isSidecar) {
     return (isSidecar ? "processor.container" : "template") + ".resources.limits.memory";
   }

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Where one poll has found a group in a partition, or in all partitions together.
+ * A consumer group's position at one poll, either in one partition or summed over all partitions.
  *
  * @param committed negative if the group has no offset
  * @param isOfWorker whether the offset has the metadata of a worker in this cluster
@@ -12,7 +12,7 @@ import java.util.List;
 record GroupPosition(
     ReachedOffset reached, long committed, MaybeUnknownLong logEnd, boolean isOfWorker) {
 
-  /** The origins of the poll must be known. */
+  /** Reads the position in one partition. The poll's {@link OffsetOrigins} must be known. */
   static GroupPosition of(StageObservation poll, Partition partition) {
     var origins = poll.origins();
     var metadata = origins.of(partition);
@@ -20,7 +20,7 @@ record GroupPosition(
     var offsets = poll.partitions().get(partition);
     long committed = offsets.committed().value();
     var isOfWorker = metadata.isOfWorker() && !metadata.isOfAnotherCluster(origins.clusterId());
-    // Only a worker's offset proves that the log has ever been so long.
+    // Only an offset committed by a worker proves that the log ever reached that offset.
     long reached =
         isOfWorker && metadata.topicId().equals(topicId)
             ? committed
@@ -55,7 +55,10 @@ record GroupPosition(
     return reached.isInSameTopicAs(former) && logEnd.isKnown() && logEnd.value() < former.offset();
   }
 
-  /** Whether the offset is lower, and neither one of Kafka's tools nor a request has set it. */
+  /**
+   * Whether the committed offset has moved back, although neither a Kafka tool nor a replay request
+   * has set it.
+   */
   boolean hasFallenFrom(ReachedOffset former) {
     return reached.isInSameTopicAs(former)
         && hasOffset()

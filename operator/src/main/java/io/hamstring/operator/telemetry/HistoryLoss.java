@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Kafka has lost a part of what a stage had done.
+ * Evidence that Kafka has lost part of a stage's progress.
  *
- * @param falls empty if the former offsets are unknown
+ * @param falls the offsets that went back or are missing; empty if the former offsets are unknown
  * @param formerClusterId the cluster that had those offsets
- * @param isUntouched whether no worker has run since, and nobody has set the offsets
+ * @param isUntouched whether no worker has run and no one has set the offsets since the loss
  */
 public record HistoryLoss(
     Kind kind,
@@ -18,9 +18,9 @@ public record HistoryLoss(
     Instant at,
     boolean isUntouched) {
 
-  /** What has shown the loss. */
+  /** How the loss was detected. */
   public enum Kind {
-    /** Another cluster answers at the same address, and lacks the group's offsets. */
+    /** A different cluster responds at the same address, and lacks the group's offsets. */
     CLUSTER_REPLACED,
     /** A log ends before the offset that the stage had reached in it. */
     LOG_TRUNCATED,
@@ -29,8 +29,10 @@ public record HistoryLoss(
   }
 
   /**
-   * @param place a partition, or the words for all partitions together
-   * @param found the end of the log, or the committed offset; negative if there is none
+   * An offset that is lower than before, or missing.
+   *
+   * @param place the partition name, or a phrase that stands for all partitions together
+   * @param found the log end offset or the committed offset; negative if there is none
    */
   public record Fall(String place, long former, long found) {}
 

@@ -11,25 +11,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Notices when the Kafka of a stage goes back or is replaced. A single answer can be stale, so two
- * polls in a row must show it. Immutable.
+ * Detects when a stage's Kafka cluster loses log data or committed offsets, or is replaced. A
+ * single response can be stale, so two consecutive polls must show the change. Immutable.
  */
 public final class KafkaHistory {
 
-  /** Null before the first answer. */
+  /** Null until Kafka has responded for the first time. */
   private final Known known;
 
   private final Doubt doubt;
   private final HistoryLoss loss;
   private final Copy copy;
 
-  /** The offsets of a stage were committed in another cluster. */
+  /** Evidence that a stage's offsets were committed in another cluster and then copied. */
   public record Copy(String formerClusterId, String clusterId, Instant seenAt) {}
 
   /**
+   * The cluster and positions that later polls are compared with.
+   *
    * @param offsetsId the {@link StageRetention#offsetsId}, which includes the address
    * @param hadOffsets whether the group has ever had an offset above 0 in this cluster
-   * @param polledAt when the cluster has answered last; null after a restart of the operator
+   * @param polledAt when the cluster last responded; null after an operator restart
    */
   private record Known(
       String offsetsId,
@@ -52,10 +54,11 @@ public final class KafkaHistory {
   }
 
   /**
-   * What only the previous poll has shown.
+   * A change that only the previous poll has shown, and that the next poll must confirm.
    *
-   * @param ofOtherCluster its origins if another cluster has answered it, or null
-   * @param places where a log or an offset was lower than known
+   * @param ofOtherCluster that poll's offset origins if a different cluster responded, otherwise
+   *     null
+   * @param places the partitions in which the log end or the committed offset was lower than before
    */
   private record Doubt(OffsetOrigins ofOtherCluster, Set<String> places) {
     static final Doubt NONE = new Doubt(null, Set.of());
@@ -78,7 +81,10 @@ public final class KafkaHistory {
     return new KafkaHistory(known, Doubt.NONE, null, null);
   }
 
-  /** Null if there is nothing to lose. A sum that keeps rising would cause writes of the status. */
+  /**
+   * The offsets to store in the status; null if the group has no offsets to lose. Their sum is
+   * omitted while a worker runs, because a rising sum would cause constant status writes.
+   */
   Offsets toPersist(StageObservation latest) {
     if (known == null || !known.hadOffsets()) {
       return null;
@@ -93,7 +99,7 @@ public final class KafkaHistory {
     return Optional.ofNullable(loss);
   }
 
-  /** The latest copy, however old. */
+  /** The most recently detected copy of offsets from another cluster, however old. */
   public Optional<Copy> copy() {
     return Optional.ofNullable(copy);
   }
@@ -127,10 +133,11 @@ public final class KafkaHistory {
 
     var doubted = new HashSet<>(newPlacesIn(shorter));
     var undecided = new HashSet<>(doubted);
-    // A worker may have continued after a reset that no poll has seen.
+    // Lower offsets count only while no worker runs, because a worker may have resumed after an
+    // offset reset that no poll observed.
     if (!poll.hasStartedWorker()) {
       undecided.addAll(newPlacesIn(fallen));
-      // A restored group has its former members until their sessions end.
+      // A group restored from a backup lists its former members until their sessions expire.
       if (poll.group().isKnown() && poll.group().members().isEmpty()) {
         doubted.addAll(newPlacesIn(fallen));
       }

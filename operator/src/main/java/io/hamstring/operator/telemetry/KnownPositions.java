@@ -11,7 +11,8 @@ import java.util.function.ToLongFunction;
 /**
  * The offsets that a stage has reached in one Kafka cluster. Immutable.
  *
- * @param byPlace by the name of the partition; after a restart of the operator only their sum
+ * @param byPlace the offsets by partition name; after an operator restart, a single entry with
+ *     their sum
  */
 record KnownPositions(Map<String, ReachedOffset> byPlace) {
 
@@ -19,7 +20,7 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
 
   private static final String ALL = "all partitions together";
 
-  /** {@code sum} may be null. */
+  /** Creates positions of which only the sum is known. {@code sum} may be null. */
   static KnownPositions ofSum(ReachedOffset sum) {
     return sum == null ? NONE : new KnownPositions(Map.of(ALL, sum));
   }
@@ -32,7 +33,7 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
     return byPlace.containsKey(ALL);
   }
 
-  /** The positions of a poll, in the order of the partitions, for the places that are known. */
+  /** The poll's positions that have a counterpart in {@link #byPlace}, in partition order. */
   Map<String, GroupPosition> comparableIn(StageObservation poll) {
     var found = positionsIn(poll);
     if (isSum()) {
@@ -50,7 +51,10 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
     return found;
   }
 
-  /** The places whose position fulfills the condition, with their {@code number} now. */
+  /**
+   * Returns a {@link Fall} for each position that satisfies {@code condition}, with {@code number}
+   * as its current offset.
+   */
   List<Fall> falls(
       Map<String, GroupPosition> found,
       BiPredicate<GroupPosition, ReachedOffset> condition,
@@ -67,10 +71,10 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
   }
 
   /**
-   * The positions of a poll. The former ones stay where the poll has no log, as while a restored
-   * broker starts.
+   * Returns the positions after a poll. A partition keeps its former position if the poll has no
+   * log end offset for it, for example while a restored broker starts.
    *
-   * @param undecided further places that keep their former position
+   * @param undecided additional {@link #byPlace} keys that keep their former position
    */
   KnownPositions after(StageObservation poll, Set<String> undecided) {
     var found = positionsIn(poll);

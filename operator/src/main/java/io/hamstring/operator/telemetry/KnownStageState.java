@@ -6,7 +6,8 @@ import java.util.Set;
  * What is known about a running stage without asking Kafka.
  *
  * @param withOffsets the partitions in which the last poll has found offsets of its group
- * @param needsChangelog whether it is known to have a store that no look-back refills
+ * @param needsChangelog whether it is known to have a state store that cannot be rebuilt by a
+ *     look-back
  */
 public record KnownStageState(
     boolean hasHadWorkers, Set<Partition> withOffsets, boolean needsChangelog) {}

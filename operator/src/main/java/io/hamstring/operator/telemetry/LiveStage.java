@@ -8,10 +8,11 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * What runs for a stage.
+ * The observed state of a stage in Kubernetes and Kafka, as input to rollout planning.
  *
- * @param pods including those of its predecessor
- * @param predecessor the stage that it replaces under another name, while that still exists
+ * @param pods the stage's pods, including those of its predecessor
+ * @param predecessor the differently named stage that this one replaces, while that stage still
+ *     exists
  * @param fallback empty if the pod template of the proven version is unknown
  * @param kafka empty until the stage has been polled
  */
@@ -24,10 +25,12 @@ public record LiveStage(
     Optional<Kafka> kafka) {
 
   /**
-   * @param wiring empty if its configuration is gone
-   * @param change what its version changes, in words
-   * @param replicasBeforeStop the number that it had when the operator set it to 0
-   * @param hasOldPods whether Kubernetes has pods to replace, which may have the same version
+   * The observed state of a stage's Deployment.
+   *
+   * @param wiring empty if the Deployment's worker configuration no longer exists
+   * @param change a description of what the Deployment's version changes
+   * @param replicasBeforeStop the replica count before the operator scaled it to 0
+   * @param hasOldPods whether Kubernetes still has pods to replace, which may have the same version
    * @param refusal why Kubernetes cannot create a pod
    */
   public record Deployment(
@@ -43,9 +46,12 @@ public record LiveStage(
       Optional<StartProblem> refusal) {}
 
   /**
-   * @param version its proven version
-   * @param tolerance as the operator remembers it for that stage
-   * @param hasUsualOutputs whether it is known to have an output for at least one input in ten
+   * The stage that a renamed stage replaces.
+   *
+   * @param version the predecessor's proven version
+   * @param tolerance the tolerance that the operator has stored for the predecessor
+   * @param hasUsualOutputs whether the predecessor is known to produce output for at least one in
+   *     ten input records
    */
   public record Predecessor(
       String name,
@@ -55,12 +61,13 @@ public record LiveStage(
       Deployment deployment) {}
 
   /**
-   * What the proven version needs to run again.
+   * What a rollback to the proven version depends on.
    *
    * @param missing a Secret or ConfigMap that its pods need and that is known not to exist
-   * @param hasOtherSecrets whether a new pod would read other values than those that were proven
-   * @param renewal the version that its pod template has with the current values; empty if a Secret
-   *     is missing
+   * @param hasOtherSecrets whether a new pod would read Secret values that differ from the proven
+   *     ones
+   * @param renewal the version that its pod template has with the current Secret values; empty if a
+   *     Secret is missing
    * @param canGiveUpRecords whether it has a dead-letter topic or skips records
    * @param differsOnlyInOnPoison whether the spec's version is identical apart from {@code
    *     onPoison}
@@ -74,8 +81,10 @@ public record LiveStage(
       boolean differsOnlyInOnPoison) {}
 
   /**
-   * @param recordsIn committed recently by workers that were not on trial
-   * @param givenUp those of them that were dead-lettered or skipped
+   * The stage's recent activity in Kafka.
+   *
+   * @param recordsIn the input records recently committed by workers that were not on trial
+   * @param givenUp how many of those records were dead-lettered or skipped
    */
   public record Kafka(boolean isReachable, long recordsIn, long givenUp) {}
 

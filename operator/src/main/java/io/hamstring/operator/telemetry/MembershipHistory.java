@@ -19,12 +19,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The lost memberships of a stage. The worker, the kubelet and the group's coordinator can each
- * show a loss, and it counts once. All of this comes from polls, so it needs no fencing. Immutable.
+ * Tracks when a stage's workers lost their consumer group membership. The worker, the kubelet and
+ * the group coordinator can each reveal the same loss, which is counted once. All evidence comes
+ * from polls, so this works without fencing. Immutable.
  *
- * @param isMember by pod, whether its worker was last seen in the group or outside of it
- * @param outage the latest time in which Kafka did not answer, or null
- * @param unansweredAt the time of the latest poll if Kafka did not answer it, or null
+ * @param isMember for each pod, whether its worker was last seen in the group
+ * @param outage the latest period in which Kafka did not respond, or null
+ * @param unansweredAt the time of the latest poll if Kafka did not respond to it, otherwise null
  */
 record MembershipHistory(
     List<MembershipLoss> losses,
@@ -32,19 +33,22 @@ record MembershipHistory(
     Outage outage,
     Instant unansweredAt) {
 
-  /** The highest threshold that a spec can set. */
+  /** The number of losses kept, which equals the highest threshold that a spec can set. */
   private static final int MAX_LOSSES = 1000;
 
   /** Workers that are lost within this time have a common cause, such as their node. */
   private static final Duration SAME_MOMENT = Duration.ofSeconds(10);
 
-  /** The liveness probe needs longer than this to end a worker that does not answer. */
+  /** The liveness probe needs longer than this to kill an unresponsive worker. */
   private static final Duration MIN_FREEZE = Duration.ofSeconds(15);
 
-  /** The first and the last poll without an answer from Kafka. */
+  /** The first and the last poll to which Kafka did not respond. */
   record Outage(Instant from, Instant until) {
 
-    /** Workers notice an outage before the operator does, and a loss only after their back-off. */
+    /**
+     * Extends the outage at both ends. Workers notice an outage before the operator does, and
+     * notice a lost membership only after their backoff.
+     */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
     boolean covers(Instant moment) {
@@ -152,7 +156,10 @@ record MembershipHistory(
         || poll.partitions().values().stream().anyMatch(one -> one.committed().isUnanswered());
   }
 
-  /** A single poll can fail on a busy machine, and must not merge the losses around it. */
+  /**
+   * An outage requires two consecutive failed polls, because a single poll can fail on a busy
+   * machine and must not merge the losses around it into one incident.
+   */
   private Outage nextOutage(StageObservation poll) {
     if (unansweredAt == null || !isUnanswered(poll)) {
       return outage;
@@ -161,7 +168,10 @@ record MembershipHistory(
         outage != null && outage.covers(poll.at()) ? outage.from : unansweredAt, poll.at());
   }
 
-  /** An end before the pod's role was known counts if the pod turns out to be a member. */
+  /**
+   * Whether the worker container terminated while it was a group member. A termination before the
+   * pod's role was known counts if the pod turns out to be a member.
+   */
   private boolean hasEndedAsMember(
       WorkerObservation before, WorkerObservation worker, Map<String, Boolean> nextIsMember) {
     if (worker.lastEnd().sidecar() != null) {
@@ -184,7 +194,10 @@ record MembershipHistory(
         && !worker.report().processId().equals(before.report().processId());
   }
 
-  /** Without a watch on pods, one that was deleted on purpose looks like an unresponsive worker. */
+  /**
+   * Whether the poll can tell that a member left unexpectedly. Without a pod watch, a pod that was
+   * deleted on purpose looks like an unresponsive worker.
+   */
   private static boolean showsUnplannedLeaves(StageObservation poll) {
     return poll.group().isKnown() && poll.fencing().podsWatched();
   }
@@ -222,7 +235,10 @@ record MembershipHistory(
         known);
   }
 
-  /** Polls may have seen the worker's end before the pod's. */
+  /**
+   * Records an eviction. An earlier poll may already have recorded the worker container's
+   * termination, which the eviction then replaces.
+   */
   private MembershipHistory withEviction(WorkerObservation worker) {
     var end = worker.lastEnd();
     var own = losses.stream().filter(loss -> loss.pod().equals(worker.pod())).toList();
@@ -236,7 +252,10 @@ record MembershipHistory(
     return with(lossAt(end, worker.pod()), known);
   }
 
-  /** A sidecar with which the worker has never joined its group is a pod that does not start. */
+  /**
+   * Records a sidecar termination. It is ignored if the worker has never joined its group, because
+   * that is a startup failure.
+   */
   private MembershipHistory withEndOfSidecar(WorkerObservation worker) {
     var end = worker.lastEnd();
     var report = worker.report();
@@ -270,7 +289,10 @@ record MembershipHistory(
             Optional.empty());
   }
 
-  /** A trial's report can excuse a loss that was counted before. */
+  /**
+   * Records a loss that a worker reports. During a trial, a later report of the same recovery can
+   * retract a loss that was already counted.
+   */
   private MembershipHistory withRecovery(WorkerRecovery recovery) {
     if (!recovery.lostMembership()) {
       return without(loss -> loss.isReportedAs(recovery));
@@ -286,7 +308,7 @@ record MembershipHistory(
     return with(new MembershipLoss(recovery.pod(), 0, recovery.startedAt(), Cause.REPORTED), known);
   }
 
-  /** Adds a loss. It replaces {@code known}, which is the same loss as it was seen first. */
+  /** Adds a loss. It replaces {@code known}, which is an earlier observation of the same loss. */
   private MembershipHistory with(MembershipLoss loss, Optional<MembershipLoss> known) {
     var incident =
         known

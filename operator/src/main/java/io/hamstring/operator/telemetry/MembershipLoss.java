@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The unplanned end of a worker's membership in its consumer group, or of its sidecar.
+ * A worker's unplanned loss of its consumer group membership, or the termination of its sidecar.
  *
- * @param restart the restart number in the member's ID; only losses that the operator saw need it
- * @param incident losses with a common cause have the same value: the time of one of them
+ * @param restart the restart number in the member's ID; not used for losses that the worker itself
+ *     reports
+ * @param incident identifies losses with a common cause, by the time of one of them
  * @param sidecar the name of the container if the sidecar has died, else null
  * @param eviction the kubelet's reason if it has ended the pod, else null
  * @param exit the container's exit status if the kubelet has reported one, else null
@@ -43,9 +44,9 @@ public record MembershipLoss(
    */
   public enum Cause {
     OUT_OF_MEMORY,
-    /** The container ended after the worker had stopped answering. */
+    /** The container terminated after the worker had stopped responding. */
     FROZEN,
-    /** The container ended in another way. */
+    /** The container terminated for any other reason. */
     CRASHED,
     /** The worker does not answer, and the group no longer lists it. */
     UNRESPONSIVE,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which offsets a consumer group has had, to notice when they may expire or have vanished.
+ * Tracks a consumer group's committed offsets, to detect when they may expire or have vanished.
  * Immutable.
  *
  * @param id the {@link StageRetention#offsetsId} that this history belongs to, or null

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The cluster and the topics in which a poll has found the offsets of a stage, and who has
- * committed them.
+ * Where a stage's committed offsets come from, as of one poll: the cluster, the topics and the
+ * committer.
  *
- * @param clusterId null unless the cluster has told its ID and the offsets of the group
- * @param topicIds of the input topics whose ID is known
- * @param metadata of the input partitions that have an offset
+ * @param clusterId null unless the cluster returned both its ID and the group's offsets
+ * @param topicIds the IDs of the input topics, where known
+ * @param metadata the commit metadata of the input partitions that have an offset
  */
 public record OffsetOrigins(
     String clusterId, Map<String, String> topicIds, Map<Partition, CommitMetadata> metadata) {
@@ -21,7 +21,10 @@ public record OffsetOrigins(
     return metadata.getOrDefault(partition, CommitMetadata.NONE);
   }
 
-  /** The other cluster in which workers have committed offsets that a mirror has copied here. */
+  /**
+   * The ID of the cluster in which workers originally committed the offsets, if a mirror copied
+   * them here.
+   */
   Optional<String> copiedFrom() {
     return metadata.values().stream()
         .filter(one -> one.isOfAnotherCluster(clusterId))
@@ -30,7 +33,10 @@ public record OffsetOrigins(
         .findFirst();
   }
 
-  /** Whether the stage has a store that no look-back refills; empty if no offset tells. */
+  /**
+   * Whether the stage has a state store that cannot be rebuilt by a look-back; empty if no offset
+   * was committed by a worker.
+   */
   Optional<Boolean> needsChangelog() {
     var ofWorkers = metadata.values().stream().filter(CommitMetadata::isOfWorker).toList();
     return ofWorkers.isEmpty()

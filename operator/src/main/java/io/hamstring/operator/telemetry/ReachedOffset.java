@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * How far a stage has come in a partition, or in all partitions together. The JSON of the latter is
- * part of {@code status.memory}.
+ * The offset that a stage has reached in one partition, or the sum over all partitions. The sum is
+ * stored as JSON in {@code status.memory}.
  *
  * @param topicId empty if it is unknown
  * @param request the latest request in {@code spec.replays}, or empty
@@ -40,7 +40,10 @@ public record ReachedOffset(long offset, String topicId, String request, long re
     return !topicId.isEmpty() && topicId.equals(other.topicId);
   }
 
-  /** A restored offset can name another request too, but then its rewind is an earlier one. */
+  /**
+   * Whether a replay request has run since {@code earlier}. An offset restored from a backup can
+   * also refer to a different request, but then it has a lower rewind number.
+   */
   boolean hasRequestAfter(ReachedOffset earlier) {
     var isEarlierRewind = rewind > 0 && rewind < earlier.rewind;
     return !request.isEmpty() && !request.equals(earlier.request) && !isEarlierRewind;

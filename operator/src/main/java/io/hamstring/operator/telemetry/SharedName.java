@@ -1,7 +1,8 @@
 package io.hamstring.operator.telemetry;
 
 /**
- * A consumer group or a topic between stages that another pipeline uses in the same Kafka cluster.
+ * A consumer group or an intermediate topic that another pipeline also uses in the same Kafka
+ * cluster.
  *
  * @param name such as {@code topic orders}
  */

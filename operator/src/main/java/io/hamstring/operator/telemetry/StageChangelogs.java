@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * What the operator has found wrong with the changelog topics of a stage.
  *
- * @param failures why it cannot create or enlarge them; workers may be able to use them anyway
+ * @param failures why the operator cannot create them or add partitions; workers may be able to use
+ *     them anyway
  * @param notCompacted changelogs from which Kafka deletes old records, or that it does not compact
  * @param settingsProblems how their settings can damage the state, and the remedies
  */

@@ -1,24 +1,27 @@
 package io.hamstring.operator.telemetry;
 
-/** What a stage is doing. Its plan decides that, and its conditions print it. */
+/** What a stage is doing. The stage's plan determines the phase, and its conditions report it. */
 public enum StagePhase {
-  /** Its workers have the version of the spec. */
+  /** The stage's workers run the version in the spec. */
   RUNNING,
-  /** Its rollout waits until those of other stages have ended. */
+  /** The rollout is waiting for the rollouts of other stages to finish. */
   QUEUED,
-  /** Kubernetes replaces its pods. */
+  /** Kubernetes is replacing the stage's pods. */
   ROLLING_OUT,
   /** All workers have the version of the spec, but no records have proven it yet. */
   ON_TRIAL,
-  /** A new worker that runs no trial of its own is ready, but does not process records. */
+  /** A new worker that does not run its own trial is ready, but is not processing records. */
   ROLLOUT_HALTED,
-  /** The new version does not work, or there is no room for it. */
+  /** The new version does not work, or the cluster has no capacity for it. */
   ROLLOUT_FAILED,
   /** The workers are stopped, so that the operator can move their offsets. */
   STOPPED_FOR_REPLAY,
   SUSPENDED,
-  /** It has no workers until records arrive. For its conditions, that includes the time to wake. */
+  /**
+   * The stage has no workers until records arrive. In the conditions, this phase also covers waking
+   * up.
+   */
   SLEEPING,
-  /** It was removed from the spec, and runs until no record waits for it. */
+  /** The stage was removed from the spec, and runs until it has no lag. */
   DRAINING
 }

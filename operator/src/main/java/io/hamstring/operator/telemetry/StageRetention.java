@@ -11,9 +11,9 @@ import java.util.Set;
  * @param offsets how long a group without members keeps its offsets, or null if unknown
  * @param inputs retention of the input topics that are known to delete old records
  * @param outputs retention of the output topics that are known to delete records by the timestamps
- *     that workers give them
- * @param firstYoungOffsets in partitions with lag, the offset before which all records are
- *     {@linkplain #warningAge old}
+ *     that workers set
+ * @param firstYoungOffsets in partitions with lag, the offset before which all records have reached
+ *     the {@linkplain #warningAge warning age}
  * @param inputsFromStages input topics that other stages of the pipeline write
  */
 public record StageRetention(
@@ -27,7 +27,7 @@ public record StageRetention(
   public static final StageRetention UNKNOWN =
       new StageRetention(null, null, Map.of(), Map.of(), Map.of(), Set.of());
 
-  /** The age from which a record is near this retention: four fifths of it. */
+  /** The age at which a record is close to expiring: four fifths of the retention. */
   public static Duration warningAge(Duration retention) {
     return retention.dividedBy(5).multipliedBy(4);
   }

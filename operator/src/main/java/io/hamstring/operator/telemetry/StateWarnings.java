@@ -12,7 +12,7 @@ public final class StateWarnings {
 
   private StateWarnings() {}
 
-  /** The complete warnings of one kind. */
+  /** The warnings of one kind that have both a detail and a time. */
   public static Stream<Warning> in(Stream<WorkerReport> reports, Warning.Kind kind) {
     return reports
         .flatMap(report -> Stream.ofNullable(report.diagnostics().state()))
@@ -22,8 +22,8 @@ public final class StateWarnings {
   }
 
   /**
-   * Warnings about the design of a stage: those about its state, one of each kind, and its others.
-   * They are no symptom.
+   * The warnings about a stage's design: one of each kind about its state, followed by the other
+   * warnings. They are not symptoms.
    */
   public static List<String> lasting(StageObservation observation) {
     var ofState =

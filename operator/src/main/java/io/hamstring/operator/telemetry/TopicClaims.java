@@ -1,16 +1,22 @@
 package io.hamstring.operator.telemetry;
 
-/** Tells whether another pipeline has a topic between its stages. It does not wait for a server. */
+/**
+ * Checks whether another pipeline uses a topic as an intermediate topic. It makes no blocking
+ * remote calls.
+ */
 @FunctionalInterface
 public interface TopicClaims {
 
-  /** What the other pipelines make of a topic. */
+  /** Whether another pipeline has claimed a topic. */
   enum Claim {
     NONE,
     UNKNOWN,
     CLAIMED
   }
 
-  /** Asks about a topic in the Kafka cluster with this ID, which is null if it is unknown. */
+  /**
+   * Looks up the other pipelines' claim on a topic. {@code clusterId} is null if the Kafka
+   * cluster's ID is unknown.
+   */
   Claim ofOthers(PipelineKey asking, String topic, String clusterId);
 }

@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What connects a version to Kafka. */
+/**
+ * How a version is connected to Kafka: its brokers, consumer group, and input and output topics.
+ */
 public record Wiring(Set<String> brokers, String group, Set<String> inputs, Set<String> outputs) {
 
   public static Wiring of(WorkerSettings settings) {
