@@ -7,7 +7,7 @@ import java.io.IOException;
 
 /**
  * Reads {@code status.memory}, which is an object in resources stored under the first CRD. The API
- * server prunes the content of that object, so it counts as missing.
+ * server prunes the content of that object, so it is read as null.
  */
 final class StatusMemoryDeserializer extends JsonDeserializer<String> {
 

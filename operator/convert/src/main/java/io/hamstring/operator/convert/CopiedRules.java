@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rules for log lines that a stage has from HAMSTRING's configuration. HAMSTRING's stages need
- * its standard rules, but these hide queries from our detectors. Any other rule is the user's own.
+ * The log line rules that a stage copied from HAMSTRING's configuration. HAMSTRING's stages require
+ * its standard rules, but those rules hide queries from Hamstring's detectors. Any other rule is a
+ * custom one.
  */
 record CopiedRules(List<JsonNode> all) {
 
@@ -18,7 +19,7 @@ record CopiedRules(List<JsonNode> all) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Each list must have rules for these fields. */
+  /** Every rule list must have rules for these fields. */
   private static final List<JsonNode> BASIC =
       List.of(rule("ts", "Timestamp", "%Y-%m-%dT%H:%M:%S"), rule("src_ip", "IpAddress"));
 
@@ -50,12 +51,12 @@ record CopiedRules(List<JsonNode> all) {
     return new CopiedRules(stage.path("config").path(KEY).valueStream().toList());
   }
 
-  /** Whether the default rules, which require a name, can replace the whole list. */
+  /** Whether the default rules, which require a domain name, can replace the whole list. */
   boolean areAllTemporary() {
     return all.contains(HOST_NAME) && own().findAny().isEmpty();
   }
 
-  /** Whether the rule can go when HAMSTRING has stopped. */
+  /** Whether the rule can be removed once HAMSTRING has been stopped. */
   boolean isTemporary(JsonNode rule) {
     return areAllTemporary() || isStandard(rule);
   }
@@ -68,7 +69,7 @@ record CopiedRules(List<JsonNode> all) {
     return all.stream().filter(rule -> !BASIC.contains(rule) && !isStandard(rule));
   }
 
-  /** Says what the rules of these stages hide. */
+  /** Describes which log lines the rules of these stages filter out. */
   static List<String> notes(JsonNode stages) {
     var rules =
         new CopiedRules(

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Writes a converted pipeline, with comments on the lines that change when HAMSTRING has stopped.
- * The last command of the manual's guide acts on these comments, so the user's other edits stay.
+ * Writes a converted pipeline, with comments on the lines that change once HAMSTRING has been
+ * stopped. The last command in the migration guide acts on these comments, which preserves the
+ * user's other edits.
  */
 public final class PipelineYaml {
 
@@ -72,7 +73,10 @@ public final class PipelineYaml {
     return lines;
   }
 
-  /** Such an inspector judges the repeated lines too, so its collector keeps the look-back. */
+  /**
+   * Whether the collector feeds a time series inspector. Such an inspector also evaluates the
+   * repeated lines, so its collector keeps the look-back.
+   */
   private static boolean feedsTimeSeries(JsonNode collector, JsonNode stages) {
     return readers(collector, stages)
         .flatMap(prefilter -> readers(prefilter, stages))

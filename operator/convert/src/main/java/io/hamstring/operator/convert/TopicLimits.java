@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Converts the partitions and the retention of topics. HAMSTRING sets them for each topic, and a
- * pipeline for all. The largest value of each loses no record that HAMSTRING would have kept.
+ * Converts the partition counts and retention settings of topics. HAMSTRING sets them per topic,
+ * whereas a pipeline has one value for all topics. Using the largest value loses no record that
+ * HAMSTRING would have kept.
  *
- * @param topics the section {@code environment.kafka_topics}
+ * @param topics the {@code environment.kafka_topics} section
  */
 record TopicLimits(ConfigNode topics) {
 
@@ -41,7 +42,7 @@ record TopicLimits(ConfigNode topics) {
         .forEach(each -> spec.withObject("/config").put(each.getKey(), each.getValue().asText()));
     for (var key : RETENTION) {
       var limits = sections().flatMap(each -> each.at("config", key).raw().stream()).toList();
-      // Without a general limit, the other topics have that of the broker, which can be larger.
+      // Without a general limit, the other topics use the broker's default, which can be larger.
       if (spec.path("config").has(key) && limits.stream().distinct().count() > 1) {
         var largest = limits.stream().max(BY_SIZE).orElseThrow().asText();
         spec.withObject("/config").put(key, largest);

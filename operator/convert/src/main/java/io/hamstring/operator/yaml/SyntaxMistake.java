@@ -6,10 +6,11 @@ import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * A forgotten dash or space, which the parser reports in other words and often in the next line.
+ * A missing dash or space, which the parser describes differently and often attributes to the next
+ * line.
  *
- * @param line from 1
- * @param remedy quotes nothing of the file
+ * @param line the 1-based line number
+ * @param remedy how to fix the mistake; never quotes the file
  */
 record SyntaxMistake(int line, String remedy) {
 
@@ -18,7 +19,7 @@ record SyntaxMistake(int line, String remedy) {
   private static final Pattern FIELD = Pattern.compile("( *)\\w[\\w./-]*:( .*)?");
   private static final Pattern BLANK_OR_COMMENT = Pattern.compile("\\s*(#.*)?");
 
-  /** Empty if the error has another cause. */
+  /** Finds the mistake that caused a parser error; empty if the error has another cause. */
   static Optional<SyntaxMistake> behind(MarkedYAMLException error, String text) {
     var problem = String.valueOf(error.getProblem());
     var lines = List.of(text.split("\\R", -1));
@@ -37,7 +38,10 @@ record SyntaxMistake(int line, String remedy) {
     return inLineBefore(index, lines).or(() -> missingDash(index, error.getContext(), problem));
   }
 
-  /** Without its space, the first field of an object is valid until the second one follows. */
+  /**
+   * Checks the previous line, because an object's first field parses without its space until the
+   * second field follows.
+   */
   private static Optional<SyntaxMistake> inLineBefore(int index, List<String> lines) {
     int before = index - 1;
     while (before >= 0 && BLANK_OR_COMMENT.matcher(lines.get(before)).matches()) {

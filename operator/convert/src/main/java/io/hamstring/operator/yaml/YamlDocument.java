@@ -16,11 +16,11 @@ public record YamlDocument(
   /**
    * A field without a value.
    *
-   * @param prefix the path of its object with a final dot, or empty at the top of the document
+   * @param prefix the path of its object with a trailing dot, or empty at the top of the document
    */
   public record EmptyField(String prefix, String name) {}
 
-  /** The line of a field. For a missing field, it is the line of the nearest field around it. */
+  /** The line of a field. For a missing field, it is the line of the nearest enclosing field. */
   public int lineOf(String path) {
     var known = path;
     while (!known.isEmpty() && !lines.containsKey(known)) {

@@ -5,7 +5,10 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.parser.Parser;
 
-/** Bounds the time and memory for one file. What an alias repeats counts each time. */
+/**
+ * Limits the time and memory used to read one file. Content that an alias repeats is counted each
+ * time.
+ */
 final class YamlLimits {
 
   static final int MAX_DEPTH = 100;
@@ -16,7 +19,7 @@ final class YamlLimits {
   /** Kubernetes accepts no larger object. */
   private static final int MAX_TEXT_OF_DOCUMENT = 3 << 20;
 
-  /** The texts, and the paths by which their lines are remembered. */
+  /** Covers both scalar text and the paths under which line numbers are stored. */
   private static final int MAX_CHARACTERS_OF_FILE = 32 << 20;
 
   private int eventsOfDocument;
@@ -25,7 +28,7 @@ final class YamlLimits {
   private long textOfDocument;
   private long charactersOfFile;
 
-  /** The file is beyond a limit. */
+  /** Thrown when the file exceeds a limit. */
   static final class ExceededException extends YAMLException {
 
     private static final long serialVersionUID = 1L;
@@ -51,7 +54,7 @@ final class YamlLimits {
       @Override
       public Event getEvent() {
         var event = parser.getEvent();
-        // A value also has a key, and maybe an end.
+        // Each value produces up to three events: its key, its start and its end.
         if (++eventsOfDocument > 3 * MAX_VALUES_OF_DOCUMENT) {
           throw tooManyValues(event.getStartMark());
         }

@@ -9,13 +9,14 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * Replaces the tabs between tokens by blanks. YAML and kubectl allow them, but our parser does not.
+ * Replaces the tabs between tokens with spaces. YAML and kubectl allow these tabs, but SnakeYAML
+ * does not.
  */
 final class YamlTabs {
 
   private YamlTabs() {}
 
-  /** Tabs in texts and in the indentation stay. */
+  /** Tabs inside scalars and in the indentation are preserved. */
   static String replace(String text, LoaderOptions options) {
     if (text.indexOf('\t') < 0) {
       return text;
@@ -36,7 +37,10 @@ final class YamlTabs {
     return new String(replaced, 0, replaced.length);
   }
 
-  /** Ends at the first error, which the reader then meets and reports. */
+  /**
+   * Finds the positions inside scalars. Stops at the first syntax error, which {@link YamlReader}
+   * reports later.
+   */
   private static BitSet scalarsIn(String text, LoaderOptions options) {
     var positions = new BitSet();
     var limits = new YamlLimits();
