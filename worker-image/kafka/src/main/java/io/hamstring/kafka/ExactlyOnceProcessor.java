@@ -18,6 +18,7 @@ import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.kafka.runtime.RestartableLoop;
+import io.hamstring.recovery.lookup.TableStores;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.Partition;
@@ -415,6 +416,13 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       if (oldestFirst && recordLimits.isParallel()) {
         throw new IllegalStateException("use either oldestFirst() or parallelRecords(...)");
       }
+      for (var table : lookupTables) {
+        if (outputs.contains(table.topic()) || table.topic().equals(onPoison.deadLetterTopic())) {
+          throw new IllegalStateException(
+              "the processor writes to %s, so it would wait for its own transactions in the lookup table %s; use a state store instead"
+                  .formatted(table.topic(), table.name()));
+        }
+      }
       if (continuesFromDatabase && !(processor instanceof OffsetStoringProcessor)) {
         throw new IllegalStateException(
             "the group %s has no JdbcSink, so it cannot continue from a database; remove that setting"
@@ -422,11 +430,12 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
       }
       SupportedClient.require();
       var settings = settings();
-      processor.init(new StageContext(group, outputs, Map.of(), observer));
+      var tables = new TableStores(lookupTables);
+      processor.init(new StageContext(group, outputs, Map.of(), observer), tables.forStage());
       ProcessingLoop.requireSupported(settings.stage(), processor);
       var instance = InstanceFolder.open(stateFolder, group);
       try {
-        return startIn(instance, settings, processor);
+        return startIn(instance, settings, processor, tables);
       } catch (IOException | RuntimeException failure) {
         instance.close();
         throw failure;
@@ -466,13 +475,16 @@ public final class ExactlyOnceProcessor implements AutoCloseable {
     }
 
     private ExactlyOnceProcessor startIn(
-        InstanceFolder instance, WorkerSettings settings, StageProcessor<?> processor)
+        InstanceFolder instance,
+        WorkerSettings settings,
+        StageProcessor<?> processor,
+        TableStores tables)
         throws IOException {
       Runnable beforeJoin =
           continuesFromDatabase
               ? DatabaseResume.once(settings, (OffsetStoringProcessor) processor)
               : () -> {};
-      var runs = new LibraryRuns(settings, processor, instance, metrics, beforeJoin);
+      var runs = new LibraryRuns(settings, processor, tables, instance, metrics, beforeJoin);
       var closeTimeout = settings.timeouts().shutdown().plus(settings.timeouts().transactionApi());
       var created =
           new ExactlyOnceProcessor(

@@ -12,6 +12,8 @@ import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.lookup.TableSource;
+import io.hamstring.recovery.lookup.TableStores;
 import io.hamstring.stage.Partition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -254,6 +256,14 @@ public class KafkaClientFactory implements ClientFactory {
         () -> clientProperties.changelogConsumer(),
         currentLogEnds,
         createsChangelogs);
+  }
+
+  /** The stage's lookup tables, given their stores. Does not connect to Kafka. */
+  public List<TableSource> tableSources(TableStores stores) {
+    return stores.sources(
+        topic ->
+            new KafkaTableClient(
+                topic, () -> clientProperties, currentLogEnds, authorizationHints().user()));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.kafka.runtime.LoopRun;
 import io.hamstring.kafka.runtime.RestartableLoop;
+import io.hamstring.recovery.lookup.TableStores;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.StageProcessor;
@@ -18,6 +19,7 @@ import java.time.Instant;
 record LibraryRuns(
     WorkerSettings settings,
     StageProcessor<?> processor,
+    TableStores tables,
     InstanceFolder instance,
     MeterRegistry metrics,
     Runnable beforeJoin)
@@ -34,8 +36,15 @@ record LibraryRuns(
             .creatingChangelogs();
     var loop =
         new ProcessingLoop(
-            settings, incarnation, clients, processor, workerThreads, new RecoveryLogger());
+            settings,
+            incarnation,
+            clients,
+            clients.tableSources(tables),
+            processor,
+            workerThreads,
+            new RecoveryLogger());
     loop.observe(new LoopMeters(metrics, loop.report()));
+    LookupMeters.register(metrics, loop);
     var meters = new ReportMeters(metrics, loop.report());
     return new LoopRun(
         "hamstring-" + settings.stage().group(),

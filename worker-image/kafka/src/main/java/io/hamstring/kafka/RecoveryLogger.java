@@ -86,6 +86,17 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
           DurationFormat.format(cancelled.deadline()));
     } else if (event instanceof WorkerEvent.CallIsLong call) {
       stackLog.add(call);
+    } else if (event instanceof WorkerEvent.TableLoaded loaded) {
+      LOG.info(
+          "loaded lookup table {} in {} ms: {} rows, {} bytes",
+          loaded.table(),
+          loaded.took().toMillis(),
+          loaded.rows(),
+          loaded.bytes());
+    } else if (event instanceof WorkerEvent.TableDropped dropped) {
+      LOG.warn("reloading lookup table {} because {}", dropped.table(), dropped.reason());
+    } else if (event instanceof WorkerEvent.TableProblem problem) {
+      LOG.warn("{}", problem.detail());
     } else if (event instanceof WorkerEvent.ResultLost lost) {
       LOG.error("{}", lost.message());
     } else if (event instanceof WorkerEvent.AssignmentChanged change) {

@@ -58,6 +58,7 @@ class ArchitectureTest {
                       PredecessorCleanup.class,
                       PartitionHandover.class,
                       ChangelogAdmin.class,
+                      TableAdmin.class,
                       DatabaseResume.class,
                       ClientProperties.class)))
           .should()

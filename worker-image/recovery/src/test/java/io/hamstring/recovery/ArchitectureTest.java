@@ -30,6 +30,7 @@ class ArchitectureTest {
     RECOVERY + ".client..",
     RECOVERY + ".commit..",
     RECOVERY + ".context..",
+    RECOVERY + ".lookup..",
     RECOVERY + ".loop..",
     RECOVERY + ".membership..",
     RECOVERY + ".partition..",
@@ -77,12 +78,14 @@ class ArchitectureTest {
               "client",
               "commit",
               "context",
+              "lookup",
               "membership",
               "partition",
               "plan",
               "failure",
               "state")
           .allow("state", "client", "commit", "context", "partition")
+          .allow("lookup", "client", "context", "partition", "plan", "state")
           .allow("runtime", "client", "context", "plan")
           .rule();
 

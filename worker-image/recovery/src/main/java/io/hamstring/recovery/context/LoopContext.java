@@ -74,6 +74,9 @@ public interface LoopContext {
   /** Reads a changelog on a thread of its own, because that can take seconds. */
   void submitRestore(Runnable restore);
 
+  /** Runs a task for a lookup table on a thread of its own, without waiting for other tasks. */
+  void submitLookup(Runnable task);
+
   /** Runs a task on the thread that owns the producer, in the order of the calls. */
   void submitToProducerThread(Runnable task);
 

@@ -70,4 +70,12 @@ public sealed interface WorkerEvent {
   record RoleChanged(WorkerRole role) implements WorkerEvent {}
 
   record RecoveryEnded(RecoveryReport report) implements WorkerEvent {}
+
+  record TableLoaded(String table, long rows, long bytes, Duration took) implements WorkerEvent {}
+
+  /** The worker drops the rows of a lookup table, and loads the table again. */
+  record TableDropped(String table, String reason) implements WorkerEvent {}
+
+  /** The worker waits for a lookup table. The detail names the table and the remedy. */
+  record TableProblem(String detail) implements WorkerEvent {}
 }

@@ -8,9 +8,9 @@ import io.hamstring.recovery.context.LoopObserver.PauseReason;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.CallAdmission;
 import io.hamstring.recovery.partition.PartitionState;
-import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.Partition;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * Pauses partitions so that fetched records fit into the memory. A partition is paused while its
@@ -43,7 +43,9 @@ final class Backpressure {
   private final LoopContext context;
   private final LoopMetrics metrics;
 
-  private final StateManager stateManager;
+  /** The memory of the state stores and the lookup tables. */
+  private final LongSupplier storedBytes;
+
   private final int ownQueueRecords;
 
   /** Maximum number of bytes for fetched records and their results. */
@@ -57,10 +59,10 @@ final class Backpressure {
       LoopMetrics metrics,
       AssignedPartitions assignedPartitions,
       TransactionBuilder transactionBuilder,
-      StateManager stateManager) {
+      LongSupplier storedBytes) {
     this.context = context;
     this.metrics = metrics;
-    this.stateManager = stateManager;
+    this.storedBytes = storedBytes;
     this.assignedPartitions = assignedPartitions;
     this.transactionBuilder = transactionBuilder;
     var settings = assignedPartitions.settings;
@@ -83,7 +85,7 @@ final class Backpressure {
   /** Pauses and resumes partitions. Must be called after each poll, also during a recovery. */
   void update(ConsumerClient consumerClient) {
     countPauses();
-    long used = used() + Math.min(limit, stateManager.usedBytes()) / 2;
+    long used = used() + Math.min(limit, storedBytes.getAsLong()) / 2;
     exhausted = used >= limit || (exhausted && used > limit - limit / 8);
     transactionBuilder.setMemoryFull(exhausted);
     int maxQueueRecords = maxQueueRecords();

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.WorkerProblem;
@@ -15,7 +16,9 @@ import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.lookup.LookupManager;
 import io.hamstring.recovery.membership.RebalanceHandler;
+import io.hamstring.recovery.membership.RecoveryRunner;
 import io.hamstring.recovery.membership.RoleController;
 import io.hamstring.recovery.membership.ShutdownController;
 import io.hamstring.recovery.partition.AssignedPartitions;
@@ -29,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Publishes an immutable report of the worker, several times a second, or once if the worker is
@@ -49,6 +53,8 @@ final class LatestWorkerReport {
 
   private final ProcessorOutage processorOutage;
   private final RoleController roleController;
+  private final RecoveryRunner recoveryRunner;
+  private final LookupManager lookup;
   private final Backpressure backpressure;
   private final Supplier<List<WorkerProblem>> problems;
   private final Supplier<SlowCalls> slowCalls;
@@ -73,6 +79,8 @@ final class LatestWorkerReport {
       RebalanceHandler rebalanceHandler,
       ProcessorOutage processorOutage,
       RoleController roleController,
+      RecoveryRunner recoveryRunner,
+      LookupManager lookup,
       Backpressure backpressure,
       StateManager stateManager,
       DeliveryCheck deliveryCheck,
@@ -93,6 +101,8 @@ final class LatestWorkerReport {
 
     this.processorOutage = processorOutage;
     this.roleController = roleController;
+    this.recoveryRunner = recoveryRunner;
+    this.lookup = lookup;
     this.backpressure = backpressure;
     this.startedAt = context.now();
   }
@@ -105,7 +115,11 @@ final class LatestWorkerReport {
 
   void publish() {
     publishedAt = context.nanos();
-    extensions = new ReportExtensions(stateManager.usage(), null).withSlowCalls(slowCalls.get());
+    var usage = stateManager.usage();
+    extensions =
+        new ReportExtensions(usage, null)
+            .withSlowCalls(slowCalls.get())
+            .withLookup(lookup.report(usage));
     latest = report(true);
     latestIfNotLive = report(false);
   }
@@ -121,10 +135,13 @@ final class LatestWorkerReport {
         role == WorkerRole.ACTIVE
             ? recovery.openClients().consumer() && rebalanceHandler.hasAssignment()
             : role == WorkerRole.STANDBY && recovery.openClients().preparedConsumer();
+    // The failure that began a plan is over when only the lookup tables delay that plan.
+    boolean awaitsTables = recoveryRunner.awaitsTables() && !stopping;
     boolean ready =
         live
             && !stopping
             && hasItsRole
+            && lookup.isLoaded()
             && recovery.openClients().producer()
             && recovery.ongoing().filter(LatestWorkerReport::closesClient).isEmpty();
     return new WorkerReport(
@@ -138,10 +155,11 @@ final class LatestWorkerReport {
         incarnation.transactionalId(),
         context.now(),
         startedAt,
-        state(recovery, stopping),
+        awaitsTables ? WorkerState.STARTING : state(recovery, stopping),
         live,
         ready,
         recovering(recovery)
+            .filter(any -> !awaitsTables)
             .or(() -> processorOutage.ongoing().map(LatestWorkerReport::inProgress))
             .orElse(null),
         partitions.latestEpoch(),
@@ -158,12 +176,20 @@ final class LatestWorkerReport {
         metrics.lastPoisonRecord(),
         metrics.lastBrokenRule(),
         new Diagnostics(
-            problems.get(),
+            Stream.concat(problems.get().stream(), tableProblem().stream()).toList(),
             metrics.offsetJumps.latest(),
             metrics.recordAgeMax(publishedAt),
             stateManager.report(),
             null,
             deliveryCheck.report()));
+  }
+
+  private Optional<WorkerProblem> tableProblem() {
+    return Optional.ofNullable(extensions.lookup())
+        .flatMap(LookupReport::firstWait)
+        .map(
+            wait ->
+                new WorkerProblem(WorkerProblem.Kind.LOOKUP_TABLE, wait.detail(), wait.since()));
   }
 
   ReportExtensions extensions() {

@@ -18,6 +18,8 @@ import io.hamstring.recovery.failure.FailureLog;
 import io.hamstring.recovery.failure.FailurePolicy;
 import io.hamstring.recovery.failure.OutputLimit;
 import io.hamstring.recovery.failure.PoisonRecordHandler;
+import io.hamstring.recovery.lookup.LookupManager;
+import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.membership.RebalanceHandler;
 import io.hamstring.recovery.membership.RecoveryRunner;
 import io.hamstring.recovery.membership.RejoinController;
@@ -34,6 +36,7 @@ import io.hamstring.recovery.state.ChangelogAbortHandler;
 import io.hamstring.recovery.state.StateManager;
 import io.hamstring.stage.CallGuard;
 import io.hamstring.stage.StageProcessor;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -49,6 +52,7 @@ final class LoopParts {
   final TransactionBuilder transactions;
   final Committer committer;
   final StateManager stateManager;
+  final LookupManager lookup;
   final LaneExecutor executor;
   final ProcessingStep processing;
   final Backpressure backpressure;
@@ -69,6 +73,7 @@ final class LoopParts {
       WorkerSettings settings,
       Incarnation incarnation,
       ClientFactory clients,
+      List<TableSource> tables,
       StageProcessor<Object> processor,
       LoopContext context,
       Consumer<WorkerEvent> events,
@@ -96,7 +101,16 @@ final class LoopParts {
             context::workerVersion);
     startOffsets =
         new StartOffsetResolver(settings, context, partitions, recoveryTracker, consumerHolder);
-    stateManager = new StateManager(stage, processor, context, clients, partitions, events);
+    lookup =
+        new LookupManager(
+            tables,
+            context,
+            partitions,
+            context.memoryBudget().state(stage.stateMemory()),
+            this::stateBytes,
+            events);
+    stateManager =
+        new StateManager(stage, processor, context, clients, partitions, lookup::bytes, events);
 
     transactions =
         new TransactionBuilder(
@@ -155,13 +169,16 @@ final class LoopParts {
             partitions,
             startOffsets,
             stateManager,
+            lookup,
             executor,
             outage,
             poisonRecords,
             deliveryCheck,
             transactions,
             committer);
-    backpressure = new Backpressure(context, metrics, partitions, transactions, stateManager);
+    backpressure =
+        new Backpressure(
+            context, metrics, partitions, transactions, () -> stateBytes() + lookup.bytes());
     poller =
         new Poller(
             context,
@@ -169,12 +186,20 @@ final class LoopParts {
             consumerHolder,
             partitions,
             startOffsets,
+            lookup,
             metrics,
             () -> clients.topicExists(stage.inputs().get(0)),
             () -> !executor.isIdle() || transactions.isFull());
 
     recoveryRunner =
-        new RecoveryRunner(timeouts, context, clients, recoveryTracker, consumerHolder, committer);
+        new RecoveryRunner(
+            timeouts,
+            context,
+            clients,
+            recoveryTracker,
+            consumerHolder,
+            committer,
+            lookup::isLoaded);
     var revocation =
         new Revocation(
             timeouts,
@@ -218,6 +243,8 @@ final class LoopParts {
             rebalanceHandler,
             outage,
             roleController,
+            recoveryRunner,
+            lookup,
             backpressure,
             stateManager,
             deliveryCheck,
@@ -238,6 +265,10 @@ final class LoopParts {
   void announce(WorkerEvent event) {
     report.publish();
     events.accept(event);
+  }
+
+  private long stateBytes() {
+    return stateManager.usedBytes();
   }
 
   private boolean isStopRequested() {

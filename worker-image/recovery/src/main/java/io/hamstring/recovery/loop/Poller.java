@@ -9,6 +9,7 @@ import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.context.RecoveryTracker;
+import io.hamstring.recovery.lookup.LookupManager;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.StartOffsetResolver;
 import java.time.Duration;
@@ -46,6 +47,7 @@ final class Poller {
   private final ConsumerHolder consumerHolder;
   private final AssignedPartitions partitions;
   private final StartOffsetResolver startOffsets;
+  private final LookupManager lookup;
   private final LoopMetrics metrics;
   private final Supplier<Boolean> connectionCheck;
   private final BooleanSupplier isBusy;
@@ -65,6 +67,7 @@ final class Poller {
       ConsumerHolder consumerHolder,
       AssignedPartitions partitions,
       StartOffsetResolver startOffsets,
+      LookupManager lookup,
       LoopMetrics metrics,
       Supplier<Boolean> connectionCheck,
       BooleanSupplier isBusy) {
@@ -73,6 +76,7 @@ final class Poller {
     this.consumerHolder = consumerHolder;
     this.partitions = partitions;
     this.startOffsets = startOffsets;
+    this.lookup = lookup;
     this.metrics = metrics;
     this.connectionCheck = connectionCheck;
     this.isBusy = isBusy;
@@ -104,6 +108,7 @@ final class Poller {
       var pollResult = poll(consumer.get(), timeout);
       readAhead.polled(pollResult);
       partitions.addRecords(pollResult, context.nanos());
+      lookup.polled(pollResult);
       partitions.scheduler.noteLag(pollResult, consumer.get()::lag);
       partitions.addFetchFailures(pollResult.failures(), context.now(), context.nanos());
       startOffsets.polled(consumer.get(), pollResult);

@@ -11,6 +11,7 @@ import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopObserver;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.plan.OpenClients;
@@ -64,9 +65,21 @@ public final class ProcessingLoop implements Runnable {
     }
   }
 
+  /** Creates a loop without lookup tables. */
+  public ProcessingLoop(
+      WorkerSettings settings,
+      Incarnation incarnation,
+      ClientFactory clientFactory,
+      StageProcessor<?> processor,
+      LoopContext context,
+      Consumer<WorkerEvent> events) {
+    this(settings, incarnation, clientFactory, List.of(), processor, context, events);
+  }
+
   /**
    * Creates a loop. No client is opened before {@link #run}.
    *
+   * @param tables the lookup tables that the processor has received
    * @param events receives the start and end of recoveries, on the loop thread
    */
   @SuppressWarnings("unchecked")
@@ -74,6 +87,7 @@ public final class ProcessingLoop implements Runnable {
       WorkerSettings settings,
       Incarnation incarnation,
       ClientFactory clientFactory,
+      List<TableSource> tables,
       StageProcessor<?> processor,
       LoopContext context,
       Consumer<WorkerEvent> events) {
@@ -85,6 +99,7 @@ public final class ProcessingLoop implements Runnable {
             settings,
             incarnation,
             clientFactory,
+            tables,
             (StageProcessor<Object>) processor,
             context,
             events,
@@ -184,6 +199,7 @@ public final class ProcessingLoop implements Runnable {
     } finally {
       loopStack = null;
       parts.stateManager.close();
+      parts.lookup.close();
     }
     parts.report.publish();
   }
@@ -191,6 +207,7 @@ public final class ProcessingLoop implements Runnable {
   void start() {
     loopStack = context.stackOfThisThread();
     parts.recoveryTracker.handle(new RecoveryEvent.Started(context.moment()));
+    parts.lookup.advance();
   }
 
   /** For the loop thread only. */
@@ -241,7 +258,7 @@ public final class ProcessingLoop implements Runnable {
       parts.processing.advance();
     }
     // What events have finished must not wait for new records.
-    parts.poller.pollOrWait(handledEvents ? Duration.ZERO : pollTimeout());
+    parts.poller.pollOrWait(handledEvents ? Duration.ZERO : parts.lookup.limitWait(pollTimeout()));
     parts.processing.advance();
     // Only at the end: pausing costs a request to the client thread, and batches that were
     // processed at once free the queues.

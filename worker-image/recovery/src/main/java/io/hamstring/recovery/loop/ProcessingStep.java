@@ -8,6 +8,7 @@ import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.failure.PoisonRecordHandler;
+import io.hamstring.recovery.lookup.LookupManager;
 import io.hamstring.recovery.membership.Processing;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Intake;
@@ -25,6 +26,7 @@ record ProcessingStep(
     AssignedPartitions partitions,
     StartOffsetResolver startOffsets,
     StateManager stateManager,
+    LookupManager lookup,
     LaneExecutor executor,
     ProcessorOutage outage,
     PoisonRecordHandler poisonRecords,
@@ -37,6 +39,7 @@ record ProcessingStep(
   public void advance() {
     stateManager.followAssignment();
     outage.followAssignment();
+    lookup.advance();
     executor.enforceLimits(context.nanos());
     if (recoveryTracker.isStable()) {
       consumerHolder.consumer().ifPresent(this::processAndCommit);

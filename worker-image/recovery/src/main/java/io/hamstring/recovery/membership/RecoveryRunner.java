@@ -13,6 +13,7 @@ import io.hamstring.recovery.plan.RecoveryEvent;
 import io.hamstring.recovery.plan.RecoveryStep;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -34,6 +35,7 @@ public final class RecoveryRunner {
   private final RecoveryTracker recoveryTracker;
   private final ConsumerHolder consumerHolder;
   private final Committer committer;
+  private final BooleanSupplier areTablesLoaded;
 
   /** Number of the latest step that was started. */
   private long stepNumber;
@@ -48,7 +50,9 @@ public final class RecoveryRunner {
       ClientFactory clients,
       RecoveryTracker recoveryTracker,
       ConsumerHolder consumerHolder,
-      Committer committer) {
+      Committer committer,
+      BooleanSupplier areTablesLoaded) {
+    this.areTablesLoaded = areTablesLoaded;
     this.timeouts = timeouts;
     this.context = context;
     this.clients = clients;
@@ -77,7 +81,13 @@ public final class RecoveryRunner {
 
   /** Runs as many steps as possible without waiting. */
   public void runSteps(RebalanceHandler rebalanceHandler) {
-    runSteps(step -> true, rebalanceHandler);
+    runSteps(step -> !awaitsTables(), rebalanceHandler);
+  }
+
+  /** Whether the plan is paused before the consumer opens, until the lookup tables are loaded. */
+  public boolean awaitsTables() {
+    return (isNextStep(RecoveryStep.OPEN_CONSUMER) || isNextStep(RecoveryStep.PREPARE_CONSUMER))
+        && !areTablesLoaded.getAsBoolean();
   }
 
   /**

@@ -60,6 +60,7 @@ public final class CallAdmission {
     if (!settings.hasKeyLanes() && !partition.queue().isEmpty()) {
       end = Math.min(end, partition.failures().nextFailingAfter(partition.queue().peek()));
     }
+    end = Math.min(end, partition.tableHold.end());
     return partition.lanes.next(reach, callSize(maxRecords), Math.min(end, checkedEnd), now);
   }
 
@@ -146,7 +147,8 @@ public final class CallAdmission {
         && (settings.allowsPartialBatches()
             || partition.isPaused()
             || partition.isReplaying()
-            || queue.size() >= batchLimit(Math.min(settings.batchSize(), maxRecords))
+            || partition.tableHold.admits(
+                batchLimit(Math.min(settings.batchSize(), maxRecords)) - 1)
             || queue.nanosToWait(settings.batchTimeout(), now) == 0);
   }
 
@@ -185,7 +187,9 @@ public final class CallAdmission {
   }
 
   private boolean mayCall() {
-    return lifecycle.phase() != PartitionPhase.DRAINING && partition.isActive();
+    return lifecycle.phase() != PartitionPhase.DRAINING
+        && partition.isActive()
+        && !partition.tableHold.holdsFirstRecord();
   }
 
   private boolean awaitsCommit() {

@@ -43,6 +43,7 @@ public final class PartitionState {
   private final OrderedOutcomes outcomes;
   private final PartitionLoad load;
   private final RecordQueue queue = new RecordQueue();
+  public final TableHold tableHold = new TableHold(queue);
   private final UncommittedBatches uncommitted = new UncommittedBatches();
 
   private Position position;
@@ -105,7 +106,7 @@ public final class PartitionState {
         load.oldestUncommitted()
             .map(record -> Instant.ofEpochMilli(record.timestamp()))
             .orElse(null),
-        waiting());
+        waiting() == null ? tableHold.waiting() : waiting());
   }
 
   private static long offsetOf(Position position) {

@@ -37,6 +37,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   private final ExecutorService processing;
   private final ExecutorService requests = Executors.newSingleThreadExecutor(named("requests"));
   private final ExecutorService restores = Executors.newSingleThreadExecutor(named("restore"));
+  private final ExecutorService lookups = Executors.newCachedThreadPool(named("lookup"));
   private final ExecutorService transaction =
       Executors.newSingleThreadExecutor(named("transaction"));
   private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
@@ -94,6 +95,7 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
     processing.shutdownNow();
     requests.shutdownNow();
     restores.shutdownNow();
+    lookups.shutdownNow();
     transaction.shutdownNow();
   }
 
@@ -177,6 +179,11 @@ public final class WorkerThreads implements LoopContext, AutoCloseable {
   @Override
   public void submitRestore(Runnable restore) {
     restores.execute(observed(restore));
+  }
+
+  @Override
+  public void submitLookup(Runnable task) {
+    lookups.execute(task);
   }
 
   @Override

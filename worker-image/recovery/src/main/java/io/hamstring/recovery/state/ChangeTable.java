@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * open-addressing table allocates no objects per key, which keeps a restore within the memory that
  * it accounts for and reduces garbage collection.
  */
-final class ChangeTable {
+public final class ChangeTable {
 
   private static final int MIN_CAPACITY = 16;
   private static final int FREE = -1;
@@ -37,13 +37,13 @@ final class ChangeTable {
   private int end;
   private int size;
 
-  ChangeTable(long seed) {
+  public ChangeTable(long seed) {
     this.seed = seed;
     rebuild();
   }
 
   /** Stores a change, or removes the key of a tombstone. Returns the previous change, or null. */
-  Change apply(Change change) {
+  public Change apply(Change change) {
     int hash = hash(change.key());
     int slot = slotFor(change.key(), hash);
     var previous = slots[slot] == FREE ? null : changes[slots[slot]];
@@ -75,7 +75,7 @@ final class ChangeTable {
    * Empties the table. The result can be iterated only once, because it releases each change so
    * that the changes and the store built from them are not in memory together.
    */
-  Collection<Change> drain() {
+  public Collection<Change> drain() {
     var drained = new Drained(changes, size);
     end = 0;
     size = 0;

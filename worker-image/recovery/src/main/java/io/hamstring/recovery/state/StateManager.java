@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Restores the state of assigned partitions and keeps all stores within their memory. Changelogs
@@ -45,8 +46,11 @@ public final class StateManager {
   private final WorkerSettings.Stage stage;
   private final int lookBack;
 
-  /** The memory for all stores, in bytes. */
-  private final long limit;
+  /** The memory for all stores and lookup tables, in bytes. */
+  private final long share;
+
+  /** The part of {@link #share} that lookup tables use. */
+  private final LongSupplier tableBytes;
 
   private final LoopContext context;
   private final AssignedPartitions partitions;
@@ -72,16 +76,18 @@ public final class StateManager {
       LoopContext context,
       ClientFactory clients,
       AssignedPartitions partitions,
+      LongSupplier tableBytes,
       Consumer<WorkerEvent> events) {
+    this.tableBytes = tableBytes;
     this.stage = stage;
     this.lookBack = processor.lookBack();
-    this.limit = context.memoryBudget().state(stage.stateMemory());
+    this.share = context.memoryBudget().state(stage.stateMemory());
     this.context = context;
     this.partitions = partitions;
     this.reporter = new StateReporter(context, events);
     this.reader =
         processor.initialState() instanceof StateSnapshot ? clients.changelogReader() : null;
-    this.usageTracker = new StateUsageTracker(limit, hasStoreOfUser());
+    this.usageTracker = new StateUsageTracker(share, hasStoreOfUser());
     if (hasStoreOfUser() && stage.inputs().size() > 1) {
       reporter.severalInputs(stage.inputs());
     }
@@ -234,7 +240,7 @@ public final class StateManager {
     for (var one : assigned.values()) {
       awaited = Math.max(awaited, one.neededBytes);
     }
-    return MemoryShortage.of(limit, usedBytes(), awaited);
+    return MemoryShortage.of(limit(), usedBytes(), awaited);
   }
 
   /**
@@ -267,7 +273,8 @@ public final class StateManager {
       one.wasRequested = true;
       scans.put(one, one.changelog.scan());
     }
-    var started = new RestoreTurn(List.copyOf(scans.values()), limit, usedBytes(), kept.isEmpty());
+    var started =
+        new RestoreTurn(List.copyOf(scans.values()), limit(), usedBytes(), kept.isEmpty());
     turn = started;
     context.restore(
         () -> started.run(reader),
@@ -338,10 +345,13 @@ public final class StateManager {
       return;
     }
     // Require substantially more free memory, because each attempt repeats the stage's calls.
-    one.neededBytes = Math.max(estimate, tooFewBytes + Math.max(1, limit / 64));
+    one.neededBytes = Math.max(estimate, tooFewBytes + Math.max(1, share / 64));
     var detail =
-        "the state exceeds this worker's limit of %d MiB (%d%% of its heap), so the worker requires more memory"
-            .formatted(limit >> 20, stage.stateMemory().percent());
+        "the state exceeds this worker's limit of %d MiB (%d%% of its heap%s), so the worker requires more memory"
+            .formatted(
+                limit() >> 20,
+                stage.stateMemory().percent(),
+                limit() < share ? ", minus its lookup tables" : "");
     one.waitsSince = context.nanos();
     one.memoryWait =
         reporter.waiting(one.partition, WaitCause.STATE_MEMORY, detail, one.memoryWait);
@@ -381,8 +391,13 @@ public final class StateManager {
     return used;
   }
 
+  /** The memory for all stores. It is positive, because a report with 0 means a stateless stage. */
+  private long limit() {
+    return Math.max(1, share - tableBytes.getAsLong());
+  }
+
   private long freeBytes() {
-    return Math.max(0, limit - usedBytes());
+    return Math.max(0, limit() - usedBytes());
   }
 
   private static StateSnapshot.Totals totals(Object state) {
@@ -401,7 +416,7 @@ public final class StateManager {
     var problem =
         assigned.values().stream().flatMap(one -> one.changelog.problem().stream()).findFirst();
     return reporter.report(
-        usedBytes(), limit, entries, problem.map(PartitionWait::detail).orElse(null));
+        usedBytes(), limit(), entries, problem.map(PartitionWait::detail).orElse(null));
   }
 
   /** Null if the stage has no store. */
@@ -410,7 +425,7 @@ public final class StateManager {
       return null;
     }
     long awaited = assigned.values().stream().mapToLong(one -> one.neededBytes).sum();
-    return usageTracker.update(partitions.all(), awaited);
+    return usageTracker.update(partitions.all(), awaited, tableBytes.getAsLong());
   }
 
   /** Closes the connections for reading changelogs. */

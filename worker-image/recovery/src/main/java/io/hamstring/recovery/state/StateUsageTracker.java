@@ -25,7 +25,7 @@ final class StateUsageTracker {
    * Measures the usage. The warning clears only when all stores are restored, so it persists across
    * a rejoin.
    */
-  StateUsage update(Collection<PartitionState> assigned, long awaitedBytes) {
+  StateUsage update(Collection<PartitionState> assigned, long awaitedBytes, long tableBytes) {
     var stores = new ArrayList<StateUsage.Store>();
     for (var one : assigned) {
       if (one.hasState() && one.checkpoint.committedState() instanceof StateSnapshot store) {
@@ -35,7 +35,9 @@ final class StateUsageTracker {
       }
     }
     double percent =
-        100.0 * stores.stream().mapToLong(StateUsage.Store::unexpiredBytes).sum() / limit;
+        100.0
+            * (tableBytes + stores.stream().mapToLong(StateUsage.Store::unexpiredBytes).sum())
+            / limit;
     boolean isComplete = !stores.isEmpty() && stores.size() == assigned.size();
     if (percent >= StateUsage.WARNING_PERCENT) {
       nearlyFull = warns;

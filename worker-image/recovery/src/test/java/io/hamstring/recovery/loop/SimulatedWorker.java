@@ -92,6 +92,7 @@ final class SimulatedWorker implements LoopContext {
   private final ArrayDeque<Runnable> requests = new ArrayDeque<>();
   private final ArrayDeque<Runnable> hangingRestores = new ArrayDeque<>();
   private final ArrayDeque<Runnable> slowBatches = new ArrayDeque<>();
+  private final List<Runnable> lookups = new ArrayList<>();
   private final List<TimedCall> timedCalls = new ArrayList<>();
   private final int maxCalls;
   private boolean holdsBack = true;
@@ -352,6 +353,11 @@ final class SimulatedWorker implements LoopContext {
     }
     currentBatchIsSlow = false;
     currentCallTakes = null;
+  }
+
+  @Override
+  public void submitLookup(Runnable task) {
+    lookups.add(task);
   }
 
   @Override

@@ -7,12 +7,14 @@ import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.formats.FormatProcessor;
 import io.hamstring.kafka.KafkaClientFactory;
+import io.hamstring.kafka.LookupMeters;
 import io.hamstring.kafka.LoopMeters;
 import io.hamstring.kafka.RecoveryLogger;
 import io.hamstring.kafka.RestartCounter;
 import io.hamstring.kafka.SecretFiles;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.lookup.TableStores;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.StageProcessor;
@@ -63,7 +65,8 @@ public record WorkerProcess(
     var processors =
         new StageProcessorFactory(WorkerProcess.class.getClassLoader(), clock, pod.secretsFolder());
     var monitoringTopics = processors.monitoringTopics(settings);
-    try (var processor = processors.create(settings, monitoringTopics)) {
+    var tables = new TableStores(settings.stage().lookupTables());
+    try (var processor = processors.create(settings, monitoringTopics, tables.forStage())) {
       var restartCounter = RestartCounter.openAndIncrement(pod.stateFolder(), clock.instant());
       var incarnation = pod.incarnation(settings, restartCounter.current());
       pod.writeTerminationMessage(incarnation, null);
@@ -90,6 +93,7 @@ public record WorkerProcess(
                 deadLetters.settings(),
                 incarnation,
                 cluster,
+                clientFactory.tableSources(tables),
                 processor,
                 workerThreads,
                 new RecoveryLogger()
@@ -101,6 +105,7 @@ public record WorkerProcess(
                           }
                         }));
         processingLoop.observe(new LoopMeters(registry, processingLoop.report()));
+        LookupMeters.register(registry, processingLoop);
         try (var trial =
                 new TrialRunner(
                     pod,

@@ -9,7 +9,9 @@ import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.formats.FormatProcessor;
 import io.hamstring.formats.registry.RegistryClient;
 import io.hamstring.formats.runtime.SchemaCache;
+import io.hamstring.recovery.lookup.TableStores;
 import io.hamstring.recovery.loop.ProcessingLoop;
+import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
@@ -41,35 +43,38 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
    *     lists every problem
    */
   public StageProcessor<?> create(WorkerSettings settings) {
-    return create(settings, new WritableMonitoringTopics(null));
+    return create(
+        settings,
+        new WritableMonitoringTopics(null),
+        new TableStores(settings.stage().lookupTables()).forStage());
   }
 
   /** Creates the stage's processor. A built-in one also writes rows to these topics. */
   public StageProcessor<?> create(
-      WorkerSettings settings, WritableMonitoringTopics monitoringTopics) {
+      WorkerSettings settings, WritableMonitoringTopics monitoringTopics, LookupTables tables) {
     var stage = settings.stage();
     var formats = stage.formats();
     if (!formats.usesRegistry()) {
-      return ownProcessor(settings, monitoringTopics);
+      return ownProcessor(settings, monitoringTopics, tables);
     }
     var registry =
         new RegistryClient(
             formats.registry(), file -> Files.readString(secretsFolder.resolve(file)));
     return FormatProcessor.around(
-        ownProcessor(settings, monitoringTopics),
+        ownProcessor(settings, monitoringTopics, tables),
         formats,
         stage.outputTopics(reader -> true),
         new SchemaCache(registry, SchemaCache.DEFAULT_PATIENCE));
   }
 
   private StageProcessor<?> ownProcessor(
-      WorkerSettings settings, WritableMonitoringTopics monitoringTopics) {
+      WorkerSettings settings, WritableMonitoringTopics monitoringTopics, LookupTables tables) {
     var stage = settings.stage();
     var environment = new StageEnvironment(clock, secretsFolder, monitoringTopics);
     if (stage.type() == StageType.SQL && stage.className() != null) {
       var provider = (ExtensibleStageProvider) BuiltInStageProvider.of(stage.type(), classLoader);
       return initialized(
-          provider.create(stage, environment, newInstance(stage.className())), stage);
+          provider.create(stage, environment, newInstance(stage.className())), stage, tables);
     }
     if (isBuiltIn(stage) && stage.recordLimits().isParallel()) {
       throw new InvalidSettingsException(
@@ -78,7 +83,7 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
     if (isBuiltIn(stage)) {
       return BuiltInStageProvider.of(stage.type(), classLoader).create(stage, environment);
     }
-    return stage.className() == null ? sidecar(stage) : customProcessor(settings);
+    return stage.className() == null ? sidecar(stage) : customProcessor(settings, tables);
   }
 
   /** The topics for the stage's monitoring rows; none if it writes no such rows. */
@@ -95,16 +100,18 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
     return stage.className() == null && !stage.config().containsKey(SidecarSettings.KEY);
   }
 
-  private StageProcessor<?> customProcessor(WorkerSettings settings) {
+  private StageProcessor<?> customProcessor(WorkerSettings settings, LookupTables tables) {
     var stage = settings.stage();
     var instance = DeprecatedProcessors.adapt(newInstance(stage.className()), settings);
-    return initialized(asStageProcessor(instance, stage.className()), stage);
+    return initialized(asStageProcessor(instance, stage.className()), stage, tables);
   }
 
-  private static StageProcessor<?> initialized(StageProcessor<?> processor, Stage stage) {
+  private static StageProcessor<?> initialized(
+      StageProcessor<?> processor, Stage stage, LookupTables tables) {
     try {
       processor.init(
-          new StageContext(stage.name(), stage.outputTopics(reader -> true), stage.config()));
+          new StageContext(stage.name(), stage.outputTopics(reader -> true), stage.config()),
+          tables);
     } catch (IllegalArgumentException invalid) {
       throw new InvalidSettingsException("config: " + invalid.getMessage());
     }
@@ -174,6 +181,8 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
             stage.name(),
             stage.outputTopics(reader -> true),
             stage.onPoison().rejectDataErrors());
-    return settings.state() ? initialized(new StatefulSidecarProcessor(sidecar), stage) : sidecar;
+    return settings.state()
+        ? initialized(new StatefulSidecarProcessor(sidecar), stage, LookupTables.NONE)
+        : sidecar;
   }
 }

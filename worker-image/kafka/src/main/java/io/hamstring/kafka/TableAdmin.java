@@ -1,0 +1,162 @@
+package io.hamstring.kafka;
+
+import io.hamstring.recovery.client.TableClient.Topic;
+import io.hamstring.recovery.client.TableUnavailableException;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Requests the metadata and the end offsets of a lookup table's topic. Used by one thread at a
+ * time, except for {@link #close}.
+ */
+final class TableAdmin {
+
+  /**
+   * The client retries a missing topic or leader until it times out, so metadata must explain it.
+   */
+  private static final Duration EXPLAIN_AFTER = Duration.ofMillis(500);
+
+  /** The request timeout after a call has timed out, so that a slow broker stops nothing. */
+  private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(30);
+
+  private final String topic;
+  private final Supplier<Map<String, Object>> properties;
+  private final Function<RuntimeException, TableUnavailableException> failures;
+  private final AtomicReference<Admin> client = new AtomicReference<>();
+  private boolean hasTimedOut;
+  private volatile boolean isClosed;
+
+  TableAdmin(
+      String topic,
+      Supplier<Map<String, Object>> properties,
+      Function<RuntimeException, TableUnavailableException> failures) {
+    this.topic = topic;
+    this.properties = properties;
+    this.failures = failures;
+  }
+
+  Topic describe() {
+    return withClient(admin -> withLeaders(KafkaOffsetReader.await(description(admin))));
+  }
+
+  private Future<TopicDescription> description(Admin admin) {
+    return admin.describeTopics(List.of(topic)).topicNameValues().get(topic);
+  }
+
+  private Topic withLeaders(TopicDescription description) {
+    for (var partition : description.partitions()) {
+      if (partition.leader() == null || partition.leader().isEmpty()) {
+        throw TableUnavailableException.unreachable(
+            new Partition(topic, partition.partition()) + " has no leader");
+      }
+    }
+    return new Topic(description.topicId().toString(), description.partitions().size());
+  }
+
+  Map<Partition, Long> endOffsets(Set<Partition> partitions, IsolationLevel isolation) {
+    var requests = new HashMap<TopicPartition, OffsetSpec>();
+    partitions.forEach(one -> requests.put(KafkaTypeConverter.toKafka(one), OffsetSpec.latest()));
+    return withClient(
+        admin -> {
+          var response = admin.listOffsets(requests, new ListOffsetsOptions(isolation)).all();
+          Future<TopicDescription> explanation = null;
+          while (!endsSoon(response)) {
+            if (explanation != null && explanation.isDone()) {
+              requirePartitions(KafkaOffsetReader.await(explanation), partitions.size());
+              explanation = null;
+            }
+            explanation = explanation == null ? description(admin) : explanation;
+          }
+          var offsets = new HashMap<Partition, Long>();
+          KafkaOffsetReader.await(response)
+              .forEach(
+                  (name, end) -> offsets.put(KafkaTypeConverter.fromKafka(name), end.offset()));
+          return offsets;
+        });
+  }
+
+  private void requirePartitions(TopicDescription description, int count) {
+    if (withLeaders(description).partitions() < count) {
+      throw TableUnavailableException.unreachable(
+          "a broker does not know all partitions of the topic");
+    }
+  }
+
+  private static boolean endsSoon(Future<?> response) {
+    try {
+      response.get(EXPLAIN_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (ExecutionException failed) {
+      return true;
+    } catch (TimeoutException late) {
+      return false;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new KafkaException("interrupted", interrupted);
+    }
+  }
+
+  /** After a failure, a new client reads the credentials again and has no abandoned calls. */
+  private <T> T withClient(Function<Admin, T> call) {
+    boolean hasSucceeded = false;
+    try {
+      var result = call.apply(connected());
+      hasSucceeded = true;
+      return result;
+    } catch (TableUnavailableException explained) {
+      throw explained;
+    } catch (RuntimeException failure) {
+      hasTimedOut = KafkaErrorClassifier.isTimeout(failure);
+      throw failures.apply(failure);
+    } finally {
+      if (!hasSucceeded || isClosed) {
+        disconnect();
+      }
+    }
+  }
+
+  private Admin connected() {
+    var admin = client.get();
+    if (admin == null) {
+      var settings = properties.get();
+      if (hasTimedOut) {
+        int millis = (int) PATIENT_TIMEOUT.toMillis();
+        settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, millis);
+        settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 2 * millis);
+      }
+      admin = Admin.create(settings);
+      client.set(admin);
+    }
+    return admin;
+  }
+
+  /** The next call uses a new client. */
+  void disconnect() {
+    Optional.ofNullable(client.getAndSet(null)).ifPresent(AdminClients::close);
+  }
+
+  void close() {
+    isClosed = true;
+    disconnect();
+  }
+}

@@ -1,0 +1,190 @@
+package io.hamstring.kafka;
+
+import io.hamstring.recovery.client.TableClient.PositionLost;
+import io.hamstring.recovery.client.TableClient.Read;
+import io.hamstring.recovery.client.TableClient.Rows;
+import io.hamstring.recovery.client.TableUnavailableException;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.StateSnapshot.Change;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads a lookup table's topic with a consumer that belongs to no group. Used by one thread at a
+ * time, except for {@link #wakeUp} and {@link #close}.
+ */
+final class TableConsumer {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TableConsumer.class);
+
+  private static final Duration POLL = Duration.ofSeconds(5);
+
+  /** A poll does not return early when the consumer finds the beginning of an empty partition. */
+  private static final Duration LOCATING_POLL = Duration.ofMillis(50);
+
+  private final String topic;
+  private final Supplier<Map<String, Object>> properties;
+  private final Function<RuntimeException, TableUnavailableException> failures;
+
+  /** Held while the consumer is in use, so that it is never closed during a call. */
+  private final ReentrantLock inUse = new ReentrantLock();
+
+  /** Where a new consumer continues. The leader epoch lets it detect a truncation. */
+  private final Map<Partition, OffsetAndMetadata> positions = new HashMap<>();
+
+  private Set<Partition> assigned = Set.of();
+
+  /** Null before the first read and after a failure. */
+  private volatile KafkaConsumer<byte[], byte[]> consumer;
+
+  private volatile boolean isClosed;
+
+  TableConsumer(
+      String topic,
+      Supplier<Map<String, Object>> properties,
+      Function<RuntimeException, TableUnavailableException> failures) {
+    this.topic = topic;
+    this.properties = properties;
+    this.failures = failures;
+  }
+
+  Read read(Set<Partition> partitions) {
+    inUse.lock();
+    try {
+      return isClosed ? rows(List.of(), false) : fetch(partitions);
+    } catch (OffsetOutOfRangeException lost) {
+      return new PositionLost();
+    } catch (RuntimeException failure) {
+      // A new consumer reads the credentials again, and repeats the records of a failed call.
+      disconnect();
+      throw failures.apply(failure);
+    } finally {
+      inUse.unlock();
+      disconnectIfClosed();
+    }
+  }
+
+  private Rows fetch(Set<Partition> partitions) {
+    assign(partitions);
+    var timeout = positions.size() < assigned.size() ? LOCATING_POLL : POLL;
+    var polled = unlessCutShort(() -> consumer.poll(timeout)).orElse(ConsumerRecords.empty());
+    var next = new HashMap<Partition, OffsetAndMetadata>();
+    var changes = new ArrayList<Change>(polled.count());
+    for (var partition : polled.partitions()) {
+      var records = polled.records(partition);
+      records.forEach(record -> changes.add(new Change(record.key(), record.value())));
+      var last = records.get(records.size() - 1);
+      next.put(
+          KafkaTypeConverter.fromKafka(partition),
+          new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
+    }
+    for (var partition : assigned) {
+      var known = next.getOrDefault(partition, positions.get(partition));
+      unlessCutShort(() -> consumer.position(KafkaTypeConverter.toKafka(partition), Duration.ZERO))
+          .filter(position -> known == null || position > known.offset())
+          .ifPresent(position -> next.put(partition, new OffsetAndMetadata(position)));
+    }
+    int count = unlessCutShort(() -> consumer.partitionsFor(topic, Duration.ZERO).size()).orElse(0);
+    positions.putAll(next);
+    return rows(changes, count > assigned.size());
+  }
+
+  /** Empty if the call times out or is woken up. */
+  private static <T> Optional<T> unlessCutShort(Supplier<T> query) {
+    try {
+      return Optional.of(query.get());
+    } catch (KafkaException failure) {
+      if (KafkaErrorClassifier.isTimeout(failure) || KafkaErrorClassifier.isWakeUp(failure)) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  private Rows rows(List<Change> changes, boolean hasMorePartitions) {
+    var offsets = new HashMap<Partition, Long>();
+    positions.forEach((partition, position) -> offsets.put(partition, position.offset()));
+    return new Rows(changes, offsets, hasMorePartitions);
+  }
+
+  private void assign(Set<Partition> partitions) {
+    if (consumer == null) {
+      var bytes = new ByteArrayDeserializer();
+      consumer = new KafkaConsumer<>(properties.get(), bytes, bytes);
+    }
+    if (partitions.equals(assigned)) {
+      return;
+    }
+    consumer.assign(KafkaTypeConverter.toKafka(partitions));
+    for (var partition : partitions) {
+      var name = KafkaTypeConverter.toKafka(partition);
+      if (!positions.containsKey(partition)) {
+        consumer.seekToBeginning(List.of(name));
+      } else if (!assigned.contains(partition)) {
+        consumer.seek(name, positions.get(partition));
+      }
+    }
+    assigned = partitions;
+  }
+
+  /** Also replaces the consumer, which remembers the leader epochs of the former log. */
+  void rewind() {
+    inUse.lock();
+    try {
+      disconnect();
+      positions.clear();
+    } finally {
+      inUse.unlock();
+    }
+  }
+
+  void wakeUp() {
+    Optional.ofNullable(consumer).ifPresent(KafkaConsumer::wakeup);
+  }
+
+  void close() {
+    isClosed = true;
+    wakeUp();
+    disconnectIfClosed();
+  }
+
+  private void disconnectIfClosed() {
+    if (isClosed && inUse.tryLock()) {
+      try {
+        disconnect();
+      } finally {
+        inUse.unlock();
+      }
+    }
+  }
+
+  @SuppressWarnings("deprecation") // CloseOptions is missing in older clients.
+  private void disconnect() {
+    var closing = consumer;
+    consumer = null;
+    assigned = Set.of();
+    try {
+      if (closing != null) {
+        closing.close(Duration.ZERO);
+      }
+    } catch (KafkaException interrupted) {
+      LOG.debug("closing the consumer of the lookup table in {}", topic, interrupted);
+    }
+  }
+}

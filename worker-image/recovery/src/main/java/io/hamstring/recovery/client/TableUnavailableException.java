@@ -1,0 +1,40 @@
+package io.hamstring.recovery.client;
+
+import io.hamstring.contract.report.WaitCause;
+
+/** The topic of a lookup table cannot be read now. The message ends with the remedy. */
+public final class TableUnavailableException extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  private final WaitCause waitCause;
+
+  private TableUnavailableException(WaitCause waitCause, String message) {
+    super(message);
+    this.waitCause = waitCause;
+  }
+
+  public static TableUnavailableException missing() {
+    return new TableUnavailableException(
+        WaitCause.TABLE_MISSING, "the topic does not exist; create the topic, or correct its name");
+  }
+
+  /**
+   * @param user how messages name the worker's Kafka user
+   */
+  public static TableUnavailableException forbidden(String user) {
+    return new TableUnavailableException(
+        WaitCause.TABLE_FORBIDDEN,
+        "the worker is not authorized to read the topic; grant Read on the topic to " + user);
+  }
+
+  /** A failure of the brokers or the network. */
+  public static TableUnavailableException unreachable(String what) {
+    return new TableUnavailableException(
+        WaitCause.TABLE_UNAVAILABLE, what + "; check the brokers that host the topic");
+  }
+
+  public WaitCause waitCause() {
+    return waitCause;
+  }
+}

@@ -1,0 +1,145 @@
+package io.hamstring.recovery.lookup;
+
+import io.hamstring.recovery.client.TableClient;
+import io.hamstring.recovery.client.TableUnavailableException;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Finds out how far a lookup table must be read, and whether its topic still has the history that
+ * was read so far. It waits for the brokers, so it runs off the loop thread, one call at a time.
+ *
+ * <p>While the table does not change, most checks are a single request for the high watermarks.
+ */
+final class EndOffsetCheck {
+
+  /**
+   * Limits how long an added partition, or a recreated topic with equal offsets, goes unnoticed.
+   */
+  private static final Duration METADATA_MAX_AGE = Duration.ofSeconds(1);
+
+  private final String topic;
+  private final TableClient client;
+
+  /** Null before the first check. */
+  private String topicId;
+
+  private Set<Partition> partitions = Set.of();
+  private long describedAt;
+  private boolean hasFailed;
+
+  /** The latest high watermarks after which the topic ID was confirmed. */
+  private Map<Partition, Long> confirmed = Map.of();
+
+  sealed interface Result {}
+
+  /**
+   * @param lastStableOffsets empty unless they were requested
+   */
+  record Ends(Map<Partition, Long> highWatermarks, Map<Partition, Long> lastStableOffsets)
+      implements Result {}
+
+  /** The rows that were read so far are invalid. */
+  record HistoryChanged(String reason) implements Result {}
+
+  record Failed(TableUnavailableException failure) implements Result {}
+
+  EndOffsetCheck(String topic, TableClient client) {
+    this.topic = topic;
+    this.client = client;
+  }
+
+  /**
+   * @param reached offsets that the partitions were known to have reached before this check
+   * @param findsTransactions whether to request the last stable offsets as well
+   */
+  Result run(Map<Partition, Long> reached, boolean findsTransactions, long now) {
+    try {
+      var result = check(reached, findsTransactions, now);
+      hasFailed = false;
+      return result;
+    } catch (TableUnavailableException failure) {
+      hasFailed = true;
+      return new Failed(failure);
+    }
+  }
+
+  private Result check(Map<Partition, Long> reached, boolean findsTransactions, long now) {
+    boolean describesFirst =
+        topicId == null || hasFailed || now - describedAt >= METADATA_MAX_AGE.toNanos();
+    if (describesFirst && isRecreated(now)) {
+      return recreated();
+    }
+    var ends = client.highWatermarks(partitions);
+    if (!ends.equals(confirmed) && (!describesFirst || !shorter(ends, reached).isEmpty())) {
+      if (isRecreated(now)) {
+        return recreated();
+      }
+      confirmed = ends;
+      ends = ends.size() < partitions.size() ? client.highWatermarks(partitions) : ends;
+    }
+    var suspects = shorter(ends, reached);
+    if (!suspects.isEmpty()) {
+      ends = verified(ends, suspects);
+      var truncated = shorter(ends, reached);
+      if (!truncated.isEmpty()) {
+        return new HistoryChanged(truncated.iterator().next() + " was truncated");
+      }
+    }
+    return new Ends(ends, findsTransactions ? client.lastStableOffsets(partitions) : Map.of());
+  }
+
+  /** Updates the metadata. A broker that lags behind can report fewer partitions. */
+  private boolean isRecreated(long now) {
+    var described = client.describe();
+    describedAt = now;
+    if (topicId != null && !topicId.equals(described.id())) {
+      return true;
+    }
+    topicId = described.id();
+    if (described.partitions() > partitions.size()) {
+      partitions =
+          IntStream.range(0, described.partitions())
+              .mapToObj(number -> new Partition(topic, number))
+              .collect(Collectors.toUnmodifiableSet());
+    }
+    return false;
+  }
+
+  private static Result recreated() {
+    return new HistoryChanged("the topic was recreated");
+  }
+
+  /** A stale leader also reports a low offset, so only the current leader's response counts. */
+  private Map<Partition, Long> verified(Map<Partition, Long> ends, Set<Partition> suspects) {
+    var current = client.verifiedLogEnds(partitions);
+    for (var suspect : suspects) {
+      if (!current.containsKey(suspect)) {
+        throw TableUnavailableException.unreachable(
+            "a broker reports that %s has become shorter, and other brokers have not verified this"
+                .formatted(suspect));
+      }
+    }
+    var corrected = new HashMap<>(ends);
+    current.forEach((partition, end) -> corrected.put(partition, end.offset()));
+    return corrected;
+  }
+
+  /** The partitions whose offset in {@code offsets} is unknown or below that in {@code target}. */
+  static Set<Partition> shorter(Map<Partition, Long> offsets, Map<Partition, Long> target) {
+    var behind = new TreeSet<Partition>();
+    target.forEach(
+        (partition, end) -> {
+          if (offsets.getOrDefault(partition, -1L) < end) {
+            behind.add(partition);
+          }
+        });
+    return behind;
+  }
+}

@@ -1,0 +1,85 @@
+package io.hamstring.recovery.lookup;
+
+import io.hamstring.recovery.client.PollResult;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
+import io.hamstring.recovery.plan.Moment;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Remembers which poll returned which records, and keeps the records of unreleased polls from the
+ * stage. Polls are counted rather than offsets, because after a truncation the same offset can be a
+ * newer record. Used by the loop thread only.
+ */
+final class HeldInput {
+
+  private final AssignedPartitions partitions;
+  private final LoopContext context;
+
+  /** The unreleased polls of each partition, oldest first. Their offsets increase. */
+  private final Map<PartitionState, ArrayDeque<Fetch>> held = new LinkedHashMap<>();
+
+  private long latestPoll;
+
+  private record Fetch(long poll, long firstOffset, Moment at) {}
+
+  HeldInput(AssignedPartitions partitions, LoopContext context) {
+    this.partitions = partitions;
+    this.context = context;
+  }
+
+  /** The number of the latest poll that returned records; 0 before the first one. */
+  long latestPoll() {
+    return latestPoll;
+  }
+
+  void polled(PollResult result) {
+    if (result.records().values().stream().allMatch(records -> records.isEmpty())) {
+      return;
+    }
+    latestPoll++;
+    var now = context.moment();
+    result
+        .records()
+        .forEach(
+            (name, records) ->
+                partitions
+                    .find(name)
+                    .filter(partition -> !records.isEmpty())
+                    .ifPresent(partition -> hold(partition, records.get(0).offset(), now)));
+  }
+
+  private void hold(PartitionState partition, long firstOffset, Moment now) {
+    var fetches = held.computeIfAbsent(partition, first -> new ArrayDeque<>());
+    while (!fetches.isEmpty() && fetches.getLast().firstOffset() >= firstOffset) {
+      fetches.removeLast();
+    }
+    fetches.add(new Fetch(latestPoll, firstOffset, now));
+    partition.tableHold.holdFrom(firstOffset);
+  }
+
+  /** Admits the records up to this poll. A negative number holds all records back. */
+  void release(long poll) {
+    held.keySet().removeIf(one -> partitions.find(one.partition, one.epoch).isEmpty());
+    held.forEach(
+        (partition, fetches) -> {
+          while (!fetches.isEmpty() && fetches.getFirst().poll() <= poll) {
+            fetches.removeFirst();
+          }
+          long end = fetches.isEmpty() ? Long.MAX_VALUE : fetches.getFirst().firstOffset();
+          partition.tableHold.admitBefore(poll < 0 ? Long.MIN_VALUE : end);
+        });
+  }
+
+  /** When the oldest record after this poll was fetched; empty if there is none. */
+  Optional<Moment> oldestAfter(long poll) {
+    return held.values().stream()
+        .flatMap(fetches -> fetches.stream().filter(fetch -> fetch.poll() > poll).limit(1))
+        .map(Fetch::at)
+        .min((one, other) -> Long.signum(one.nanos() - other.nanos()));
+  }
+}

@@ -1,0 +1,139 @@
+package io.hamstring.recovery.lookup;
+
+import io.hamstring.contract.report.LookupReport;
+import io.hamstring.contract.report.StateUsage;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
+import io.hamstring.recovery.client.PollResult;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.partition.AssignedPartitions;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Connects the lookup tables of a stage to the processing loop. Without tables, it does nothing.
+ * Used by the loop thread only.
+ */
+public final class LookupManager {
+
+  /**
+   * Tables may grow by this part of the shared memory although the state stores occupy it. The
+   * stores' limit shrinks in turn, so that they drop expired entries or move to other workers.
+   */
+  private static final int OVERDRAFT_PART = 16;
+
+  private final List<TableFollower> tables;
+  private final LoopContext context;
+  private final AssignedPartitions partitions;
+  private final long limit;
+  private final LongSupplier stateBytes;
+  private final HeldInput input;
+  private final LookupReporter reporter;
+  private long releasedPoll = -1;
+
+  /**
+   * Creates the manager without connecting to Kafka.
+   *
+   * @param limit the memory in bytes that the tables share with the state stores
+   */
+  public LookupManager(
+      List<TableSource> sources,
+      LoopContext context,
+      AssignedPartitions partitions,
+      long limit,
+      LongSupplier stateBytes,
+      Consumer<WorkerEvent> events) {
+    this.context = context;
+    this.partitions = partitions;
+    this.limit = limit;
+    this.stateBytes = stateBytes;
+    this.input = new HeldInput(partitions, context);
+    this.reporter = new LookupReporter(context, input, limit, events);
+    this.tables =
+        sources.stream()
+            .map(source -> new TableFollower(source, context, events, this::advance))
+            .toList();
+  }
+
+  /** Holds back the records of a poll. Must be called before any of them can reach the stage. */
+  public void polled(PollResult result) {
+    if (!tables.isEmpty()) {
+      input.polled(result);
+    }
+  }
+
+  /** Starts the checks and reads that are due, and admits input whose rows have been read. */
+  public void advance() {
+    if (tables.isEmpty()) {
+      return;
+    }
+    long now = context.nanos();
+    long released = Long.MAX_VALUE;
+    for (var table : tables) {
+      table.checkIfDue(input.latestPoll(), now);
+      if (table.isReadDue(now) && !(table.dropsRows() && hasRunningCalls())) {
+        long ofState = Math.max(0, stateBytes.getAsLong() - limit / OVERDRAFT_PART);
+        table.read(Math.max(0, limit - ofState - (bytes() - table.progress().bytes())));
+      }
+      released = Math.min(released, table.releasedPoll());
+    }
+    if (released != releasedPoll) {
+      releasedPoll = released;
+      input.release(released);
+    }
+  }
+
+  private boolean hasRunningCalls() {
+    return partitions.all().stream().anyMatch(partition -> partition.load().runningCalls() > 0);
+  }
+
+  /** Shortens a wait of the loop, so that it ends when the next check is due. */
+  public Duration limitWait(Duration wait) {
+    long due = Long.MAX_VALUE;
+    for (var table : tables) {
+      due = Math.min(due, table.nanosUntilCheck(input.latestPoll(), context.nanos()));
+    }
+    // Polls count whole milliseconds.
+    return due < wait.toNanos() ? Duration.ofMillis(due / 1_000_000 + 1) : wait;
+  }
+
+  public boolean isLoaded() {
+    return tables.stream().allMatch(table -> table.progress().isLoaded());
+  }
+
+  /** The memory that all tables use. */
+  public long bytes() {
+    long bytes = 0;
+    for (var table : tables) {
+      bytes += table.progress().bytes();
+    }
+    return bytes;
+  }
+
+  /**
+   * Reports the tables, and updates the reason that partitions with held input report.
+   *
+   * @param state null for a stateless stage
+   * @return null if the stage has no tables
+   */
+  public LookupReport report(StateUsage state) {
+    if (tables.isEmpty()) {
+      return null;
+    }
+    input.release(releasedPoll);
+    var report = reporter.report(tables, state);
+    var reason =
+        report
+            .firstWait()
+            .map(wait -> PartitionWait.of(wait.cause(), -1, wait.detail(), wait.since()))
+            .orElse(null);
+    partitions.all().forEach(partition -> partition.tableHold.explain(reason));
+    return report;
+  }
+
+  public void close() {
+    tables.forEach(TableFollower::close);
+  }
+}

@@ -1,0 +1,103 @@
+package io.hamstring.recovery.lookup;
+
+import io.hamstring.contract.report.LookupReport;
+import io.hamstring.contract.report.StateUsage;
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.recovery.context.LoopContext;
+import io.hamstring.recovery.context.WorkerEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Reports the lookup tables of a worker, and logs their problems. Used by the loop thread only. */
+final class LookupReporter {
+
+  /** Input is held briefly all the time, so only a longer hold is reported. */
+  private static final Duration MIN_REPORTED_HOLD = Duration.ofSeconds(1);
+
+  private static final Duration MIN_LOGGED_TRANSACTION = Duration.ofSeconds(10);
+
+  private final LoopContext context;
+  private final HeldInput input;
+  private final long limit;
+  private final Consumer<WorkerEvent> events;
+  private final Map<TableFollower, LookupReport.Wait> reported = new HashMap<>();
+  private final Map<TableFollower, WaitCause> logged = new HashMap<>();
+  private boolean nearlyFull;
+
+  LookupReporter(LoopContext context, HeldInput input, long limit, Consumer<WorkerEvent> events) {
+    this.context = context;
+    this.input = input;
+    this.limit = limit;
+    this.events = events;
+  }
+
+  /**
+   * @param state null for a stateless stage
+   */
+  LookupReport report(List<TableFollower> tables, StateUsage state) {
+    var reports = tables.stream().map(this::report).toList();
+    long used =
+        reports.stream().mapToLong(LookupReport.Table::bytes).sum()
+            + (state == null ? 0 : state.unexpiredBytes());
+    int threshold = nearlyFull ? StateUsage.CLEAR_PERCENT : StateUsage.WARNING_PERCENT;
+    nearlyFull = 100.0 * used / limit >= threshold || (state != null && state.nearlyFull());
+    return new LookupReport(reports, limit, nearlyFull);
+  }
+
+  private LookupReport.Table report(TableFollower table) {
+    var progress = table.progress();
+    var wait = waitFor(table);
+    reported.put(table, wait);
+    log(table, wait);
+    return new LookupReport.Table(
+        table.source.store().name(),
+        table.source.topic(),
+        progress.rows(),
+        progress.bytes(),
+        progress.keylessRecords(),
+        progress.isLoaded(),
+        wait);
+  }
+
+  /** Null if the worker does not wait for this table. */
+  private LookupReport.Wait waitFor(TableFollower table) {
+    long now = context.nanos();
+    if (!table.progress().isLoaded() || table.isTooLarge()) {
+      var delay = table.delay(now);
+      var previous = reported.get(table);
+      boolean continues = previous != null && previous.cause() == delay.cause();
+      return describe(table, delay, continues ? previous.since() : context.now());
+    }
+    return input
+        .oldestAfter(table.releasedPoll())
+        .filter(fetchedAt -> now - fetchedAt.nanos() >= MIN_REPORTED_HOLD.toNanos())
+        .map(fetchedAt -> describe(table, table.delay(now), fetchedAt.wallClock()))
+        .orElse(null);
+  }
+
+  private static LookupReport.Wait describe(
+      TableFollower table, TableFollower.Delay delay, Instant since) {
+    var detail =
+        "waiting for lookup table %s (topic %s): %s"
+            .formatted(table.source.store().name(), table.source.topic(), delay.description());
+    return new LookupReport.Wait(delay.cause(), detail, since);
+  }
+
+  private void log(TableFollower table, LookupReport.Wait wait) {
+    if (wait == null) {
+      logged.remove(table);
+      return;
+    }
+    boolean isRoutine =
+        wait.cause() == WaitCause.TABLE_LOADING
+            || (wait.cause() == WaitCause.TABLE_OPEN_TRANSACTION
+                && wait.since().plus(MIN_LOGGED_TRANSACTION).isAfter(context.now()));
+    if (!isRoutine && logged.put(table, wait.cause()) != wait.cause()) {
+      events.accept(new WorkerEvent.TableProblem(wait.detail()));
+    }
+  }
+}
