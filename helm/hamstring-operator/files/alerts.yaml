@@ -33,9 +33,9 @@ conditions:
 # alert that defines a `standstill` reason only while that reason is active, and for two minutes afterwards.
 causes:
   KafkaUnreachable:
-    reasons: [WorkersDisconnected, PartitionsUnavailable]
+    reasons: [WorkersDisconnected, PartitionsUnavailable, LookupTableUnavailable]
     explains: &stoppedWorkers [WorkersNotReady, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
-  NotAuthorized: {reasons: [WorkersNotAuthorized], explains: *stoppedWorkers}
+  NotAuthorized: {reasons: [WorkersNotAuthorized, LookupTableNotAuthorized], explains: *stoppedWorkers}
   Misconfigured: {reasons: [WorkerSettingsRejected, ListenerExpectsTls, NotAKafkaListener], explains: *stoppedWorkers}
   TopicMissing: {explains: *stoppedWorkers}
   IdentityConflict: {reasons: [InstanceFenced], explains: *stoppedWorkers}
@@ -44,9 +44,9 @@ causes:
   DeadLetterUnavailable:
     singlePartitions: true
     explains: &waitingRecords [InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
-  BlockedByTransaction: {reasons: [OffsetsNotStable, TransactionMarkerMissing], singlePartitions: true, explains: *waitingRecords}
+  BlockedByTransaction: {reasons: [OffsetsNotStable, TransactionMarkerMissing, LookupTableBlocked], singlePartitions: true, explains: *waitingRecords}
   StateDegraded:
-    reasons: [StateMismatch, UnprovenState, StateMemoryFull, SlowRestore, WaitingForChangelog]
+    reasons: [StateMismatch, UnprovenState, StateMemoryFull, SlowRestore, WaitingForChangelog, LookupTableLoading]
     singlePartitions: true
     explains: *waitingRecords
   WritesDelayed: {explains: *waitingRecords}

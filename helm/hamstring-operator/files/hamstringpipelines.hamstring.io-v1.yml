@@ -1372,6 +1372,30 @@ spec:
                           - registry
                           type: string
                       type: object
+                    lookupTables:
+                      description: "Topics that each worker loads into memory as read-only key-value tables, for example to enrich records. Supported only for stages that set processor.className, except sql."
+                      items:
+                        properties:
+                          name:
+                            description: Name by which the stage's code requests the table.
+                            maxLength: 249
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9._-]+$"
+                            type: string
+                          topic:
+                            description: "Full name of the topic that contains the rows. Defaults to name. The operator creates the topic, with compaction, only if another stage of this pipeline writes it."
+                            maxLength: 249
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9._-]+$"
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys:
+                      - name
                     maxRecordsPerSecond:
                       description: "Rate limit in records per second per worker, including retries. Use it to protect a service that the stage calls."
                       maximum: 10000000
@@ -1566,7 +1590,7 @@ spec:
                       minimum: 0
                       type: integer
                     stateMemoryPercent:
-                      description: Percentage of a worker's heap that its state stores can use. Defaults to 25. A higher value requires a memory limit of at least 1Gi and leaves less heap for the stage's own objects.
+                      description: Percentage of a worker's heap that its state stores and lookup tables can use. Defaults to 25. A higher value requires a memory limit of at least 1Gi and leaves less heap for the stage's own objects.
                       maximum: 50
                       minimum: 25
                       type: integer
@@ -2174,6 +2198,23 @@ spec:
                           description: Duration of the recovery.
                           type: string
                       type: object
+                    lookupTables:
+                      description: Size of each lookup table that a worker has loaded. Omitted if there are none.
+                      items:
+                        properties:
+                          bytes:
+                            description: Memory that the table uses in each worker.
+                            type: integer
+                          name:
+                            description: Name of the table.
+                            type: string
+                          rows:
+                            description: Number of keys.
+                            type: integer
+                        required:
+                        - name
+                        type: object
+                      type: array
                     name:
                       description: Name of the stage.
                       type: string

@@ -34,6 +34,9 @@
 {{- if not (has "HamstringStateDegraded" $values.disabled) }}
 {{- $nearlyFull = printf "%s unless on (namespace, pipeline, stage) max_over_time(hamstring_pipeline_problem{reason=\"StateMemoryFull\"}[2m])" $nearlyFull }}
 {{- end }}
+{{- if not (has "HamstringProcessorUnavailable" $values.disabled) }}
+{{- $nearlyFull = printf "%s unless on (namespace, pipeline, stage) max_over_time(hamstring_pipeline_problem{reason=\"LookupTableTooLarge\"}[2m])" $nearlyFull }}
+{{- end }}
 {{- $alerts = append $alerts (dict
     "name" "HamstringStateNearlyFull" "for" "3m" "severity" "warning" "held" true
     "expr" (printf "max by (namespace, pipeline) (%s)" $nearlyFull)

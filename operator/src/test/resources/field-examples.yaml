@@ -31,6 +31,8 @@ context:
   (.*Secret|.*Certificates/0)/(password|certificate): {name: s}
   (/stages/0)/parallelRecords:
     {name: in, type: custom, processor: {className: a.B}, inputs: {topics: [in]}}
+  (/stages/0)/lookupTables/.*:
+    {name: in, type: custom, processor: {className: a.B}, inputs: {topics: [in]}, lookupTables: [{name: t}]}
   (/stages/0)/stateMemoryPercent:
     {name: in, type: logserver, inputs: {topics: [in]}, outputs: {topics: [out]}, template: {resources: {limits: {memory: 1Gi}}}}
   (/replays)/0/.*: [{stage: in, id: a, action: fromBeginning}]

@@ -144,6 +144,7 @@ final class GeneratedCrd {
     set(stage.at("/inputs/properties/stages"));
     set(stage.at("/inputs/properties/topics"));
     set(stage.at("/outputs/properties/topics"));
+    keyedBy(stage.get("lookupTables"), "name");
     ((ObjectNode) stage.get("config")).put("type", "object");
     ((ObjectNode) stage.at("/processor/properties/container")).put("type", "object");
     finishTemplate(stage.get("template"));

@@ -76,6 +76,12 @@ public class StageSpec extends ApiObject {
   public OutputsSpec outputs;
 
   @JsonPropertyDescription(
+      "Topics that each worker loads into memory as read-only key-value tables, for example to"
+          + " enrich records. Supported only for stages that set processor.className, except sql.")
+  @Size(max = 16)
+  public List<LookupTableSpec> lookupTables;
+
+  @JsonPropertyDescription(
       "Custom processor, which replaces the built-in implementation of the stage type.")
   public ProcessorSpec processor;
 
@@ -145,7 +151,7 @@ public class StageSpec extends ApiObject {
   public Boolean oldestFirst;
 
   @JsonPropertyDescription(
-      "Percentage of a worker's heap that its state stores can use. Defaults to 25. A higher value "
+      "Percentage of a worker's heap that its state stores and lookup tables can use. Defaults to 25. A higher value "
           + "requires a memory limit of at least 1Gi and leaves less heap for the stage's own objects.")
   @Min(25)
   @Max(50)
@@ -234,6 +240,23 @@ public class StageSpec extends ApiObject {
             + " spec.schemaRegistry. Other outputs are written unchanged.")
     @Size(max = 32)
     public List<OutputSchemasSpec> schemas;
+  }
+
+  /** A topic that each worker holds in memory, with the latest value per key. */
+  public static class LookupTableSpec extends ApiObject {
+
+    @JsonPropertyDescription("Name by which the stage's code requests the table.")
+    @Required
+    @Pattern(FieldFormats.TOPIC)
+    @Size(min = 1, max = 249)
+    public String name;
+
+    @JsonPropertyDescription(
+        "Full name of the topic that contains the rows. Defaults to name. The operator creates the"
+            + " topic, with compaction, only if another stage of this pipeline writes it.")
+    @Pattern(FieldFormats.TOPIC)
+    @Size(min = 1, max = 249)
+    public String topic;
   }
 
   /** The schemas of one output. */

@@ -79,6 +79,10 @@ public class StageStatus extends ApiObject {
       "State memory usage of the fullest worker. Omitted for a stateless stage.")
   public StateStatus state;
 
+  @JsonPropertyDescription(
+      "Size of each lookup table that a worker has loaded. Omitted if there are none.")
+  public List<LookupTableStatus> lookupTables;
+
   @JsonPropertyDescription("Most recent worker recovery.")
   public RecoveryStatus lastRecovery;
 
@@ -92,6 +96,19 @@ public class StageStatus extends ApiObject {
 
     @JsonPropertyDescription("Memory available for state. Partitions are blocked at this limit.")
     public Long limitBytes;
+  }
+
+  public static class LookupTableStatus extends ApiObject {
+
+    @JsonPropertyDescription("Name of the table.")
+    @Required
+    public String name;
+
+    @JsonPropertyDescription("Number of keys.")
+    public Long rows;
+
+    @JsonPropertyDescription("Memory that the table uses in each worker.")
+    public Long bytes;
   }
 
   public static class RecoveryStatus extends ApiObject {

@@ -190,7 +190,7 @@ public record ScalingDecision(
     @Override
     public ScalingReason convert(ScalingReason reason) {
       return switch (reason) {
-        case AT_MAXIMUM, SLEEPING, WAKING, HELD_BY_STATE -> ScalingReason.FITS;
+        case AT_MAXIMUM, SLEEPING, WAKING, HELD_BY_STATE, HELD_BY_TABLE -> ScalingReason.FITS;
         case STATE_GREW -> ScalingReason.GREW;
         default -> reason;
       };
@@ -214,6 +214,8 @@ public record ScalingDecision(
     WAITS("ScaleDownDelayed"),
     /** The load allows fewer workers, but their state might not fit in memory. */
     HELD_BY_STATE("ScaleDownBlocked"),
+    /** The load asks for more workers, but the stage is waiting for a lookup table. */
+    HELD_BY_TABLE("WaitingForLookupTable"),
     /** Workers were added because a worker's state memory is full or nearly full. */
     STATE_GREW("StateIncreased"),
     SLEEPING("Sleeping"),

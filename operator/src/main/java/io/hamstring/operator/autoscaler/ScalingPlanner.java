@@ -104,6 +104,9 @@ public record ScalingPlanner(TelemetryStore telemetryStore, TelemetryConfig tele
                   stateDemand(pipeline, window.get(), decision, now));
           var byLoad =
               autoscaler.decide(bounds, load(pipeline, window.get(), counted, now), decision, now);
+          if (window.get().hasWaitedForTableWithin(timeScale.scaled(LOAD_WINDOW))) {
+            byLoad = LookupTableHold.apply(decision, byLoad, now);
+          }
           decision = maySleep ? sleepRule.withOutlook(byLoad) : byLoad;
         }
         scaling.put(stage.name(), decision);

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * The part of a pipeline that polling needs.
  *
  * @param managedTopics topics that the operator creates; empty if it must not create any
+ * @param lookupTopics the topics of all lookup tables, whose retention the operator checks
  */
 public record PipelinePollConfig(
     PipelineKey key,
@@ -28,9 +29,21 @@ public record PipelinePollConfig(
     GroupProtocol groupProtocol,
     Duration transactionTimeout,
     List<RequiredTopic> managedTopics,
-    List<StagePollConfig> stages) {
+    List<StagePollConfig> stages,
+    Set<String> lookupTopics) {
 
   private static final Set<StageType> STATEFUL = Set.of(StageType.DETECTOR, StageType.ALERTER);
+
+  /** A pipeline without lookup tables. */
+  public PipelinePollConfig(
+      PipelineKey key,
+      KafkaCluster kafkaCluster,
+      GroupProtocol groupProtocol,
+      Duration transactionTimeout,
+      List<RequiredTopic> managedTopics,
+      List<StagePollConfig> stages) {
+    this(key, kafkaCluster, groupProtocol, transactionTimeout, managedTopics, stages, Set.of());
+  }
 
   /**
    * @param isApplied whether the spec was applied; else the operator creates no topics
@@ -46,7 +59,8 @@ public record PipelinePollConfig(
         isApplied && pipeline.createTopics() ? pipeline.topics() : List.of(),
         pipeline.stages().stream()
             .map(stage -> stageOf(key, pipeline, stage, windowLength))
-            .toList());
+            .toList(),
+        pipeline.stages().stream().flatMap(stage -> stage.lookupTopics().stream()).collect(Collectors.toUnmodifiableSet()));
   }
 
   private static StagePollConfig stageOf(

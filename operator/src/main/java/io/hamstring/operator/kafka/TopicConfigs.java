@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka;
 
+import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,17 @@ public final class TopicConfigs {
       return Optional.of(UNLIMITED);
     }
     return number(config, RETENTION).map(millis -> millis < 0 ? UNLIMITED : millis);
+  }
+
+  /** The limit by which Kafka deletes the latest value of a key, such as retention.ms=1000. */
+  public static Optional<String> deletionLimit(Config config) {
+    if (!text(config, "cleanup.policy").contains("delete")) {
+      return Optional.empty();
+    }
+    return Stream.of(RETENTION, "retention.bytes")
+        .filter(name -> number(config, name).orElse(-1L) >= 0)
+        .findFirst()
+        .map(name -> name + "=" + text(config, name));
   }
 
   /** Empty if the broker sent no number. */

@@ -262,7 +262,7 @@ final class ClusterPoller {
     if (poll.connectivity.isReachable()) {
       poll.partitionIncreases.forEach(increase -> topicChanges.partitionsAdded(polled, increase));
       topicChanges.topicsCreated(polled, poll.createdTopics);
-      topicChanges.warn(polled, poll.topicWarnings, changelogs, scope);
+      topicChanges.warn(polled, poll.topicWarnings, changelogs, retentions, scope);
     } else {
       poll.connectivity = refusal.orElse(poll.connectivity);
     }

@@ -59,6 +59,15 @@ final class ReportValidator {
         require(store.topic(), "stateUsage.stores.topic");
       }
     }
+    if (extensions.lookup() != null) {
+      for (var table : extensions.lookup().tables()) {
+        require(table.name(), "lookup.tables.name");
+        require(table.topic(), "lookup.tables.topic");
+        if (table.waiting() != null) {
+          requireTime(table.waiting().since(), "lookup.tables.waiting.since");
+        }
+      }
+    }
   }
 
   private static void require(Object value, String field) throws IOException {

@@ -37,6 +37,7 @@ final class RetentionPoller {
 
   private final Map<String, Instant> askedAt = new HashMap<>();
   private final Map<String, TopicRetention> retentions = new HashMap<>();
+  private final Map<String, String> deletionLimits = new HashMap<>();
   private final Map<String, String> refusals = new HashMap<>();
   private final Map<TopicPartition, Long> firstYoungOffsets = new HashMap<>();
 
@@ -49,6 +50,7 @@ final class RetentionPoller {
       Admin admin, Set<String> topics, Map<TopicPartition, Long> lagging, Instant now) {
     askedAt.keySet().retainAll(topics);
     retentions.keySet().retainAll(topics);
+    deletionLimits.keySet().retainAll(topics);
     firstYoungOffsets.keySet().retainAll(lagging.keySet());
     topics.forEach(topic -> askedAt.putIfAbsent(topic, Instant.EPOCH));
     var due =
@@ -101,7 +103,7 @@ final class RetentionPoller {
   }
 
   private void update(String topic, Config config) {
-
+    deletionLimits.compute(topic, (name, before) -> TopicConfigs.deletionLimit(config).orElse(null));
     long millis = TopicConfigs.retentionMillis(config).orElse(TopicConfigs.UNLIMITED);
     if (millis == TopicConfigs.UNLIMITED) {
       retentions.remove(topic);
@@ -112,6 +114,11 @@ final class RetentionPoller {
               Duration.ofMillis(millis),
               TopicConfigs.text(config, "message.timestamp.type").equals("LogAppendTime")));
     }
+  }
+
+  /** The setting by which Kafka deletes a topic's records; empty if there is none, or unknown. */
+  Optional<String> deletionLimitOf(String topic) {
+    return Optional.ofNullable(deletionLimits.get(topic));
   }
 
   Optional<String> unavailableFeature(StagePollConfig stage) {

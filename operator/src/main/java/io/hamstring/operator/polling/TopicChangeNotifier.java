@@ -69,11 +69,13 @@ final class TopicChangeNotifier {
       Collection<PipelinePollConfig> pipelines,
       List<TopicWarning> warnings,
       ChangelogProvisioner changelogs,
+      RetentionPoller retentions,
       ClusterPoll.Scope scope) {
     var current = new HashSet<Notification>();
     for (var pipeline : pipelines) {
       pipeline.stageKeys().stream().flatMap(this::emptyStores).forEach(current::add);
       pipeline.stageKeys().stream().flatMap(this::copiedOffsets).forEach(current::add);
+      expiringTables(pipeline, retentions).forEach(current::add);
       var ownChangelogs =
           pipeline.stageKeys().stream()
               .flatMap(stage -> changelogs.namesOf(stage).stream())
@@ -98,6 +100,18 @@ final class TopicChangeNotifier {
       previous.clear();
     }
     previous.addAll(current);
+  }
+
+  /** Some tables are meant to contain only recent rows, so this has no condition. */
+  private static Stream<Notification> expiringTables(
+      PipelinePollConfig pipeline, RetentionPoller retentions) {
+    var message =
+        "topic %s: it is a lookup table, but Kafka can delete its rows because of %s, and a"
+            + " worker that starts later would miss them; set cleanup.policy=compact with"
+            + " kafka-configs.sh";
+    return pipeline.lookupTopics().stream()
+        .flatMap(topic -> retentions.deletionLimitOf(topic).map(limit -> message.formatted(topic, limit)).stream())
+        .map(text -> new Notification(pipeline.key(), "LookupTableNotCompacted", text));
   }
 
   /** A store that was never written is expected to be empty, so it has no condition. */

@@ -11,7 +11,8 @@ import java.util.Set;
  *
  * @param suspend whether all workers are stopped
  * @param createTopics whether the operator creates missing topics and partitions
- * @param topics all topics that the pipeline reads or writes, by name
+ * @param topics all topics that the pipeline reads or writes, by name, except lookup tables that
+ *     none of its stages writes
  * @param stages in the order of the spec
  * @param labels of the objects that all stages share
  */

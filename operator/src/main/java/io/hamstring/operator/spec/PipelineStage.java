@@ -1,5 +1,6 @@
 package io.hamstring.operator.spec;
 
+import io.hamstring.contract.settings.LookupTableSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.hamstring.contract.StageType;
@@ -166,6 +167,11 @@ public record PipelineStage(
 
   public List<String> inputTopics() {
     return settings.stage().inputs();
+  }
+
+  /** The topics of its lookup tables. */
+  public List<String> lookupTopics() {
+    return settings.stage().lookupTables().stream().map(LookupTableSettings::topic).toList();
   }
 
   /** The output topics, without the dead-letter topic. */

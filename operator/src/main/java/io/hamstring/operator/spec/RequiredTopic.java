@@ -25,7 +25,9 @@ public record RequiredTopic(
   public enum Growth {
     ALLOWED,
     UNLESS_READ_WITH_STATE,
-    FORBIDDEN
+    FORBIDDEN,
+    /** Partitions have no order among each other, so a moved key has no latest value. */
+    FORBIDDEN_FOR_LOOKUP_TABLE
   }
 
   public RequiredTopic {
@@ -40,6 +42,6 @@ public record RequiredTopic(
   }
 
   public boolean mayGrow() {
-    return growth != Growth.FORBIDDEN;
+    return growth == Growth.ALLOWED || growth == Growth.UNLESS_READ_WITH_STATE;
   }
 }

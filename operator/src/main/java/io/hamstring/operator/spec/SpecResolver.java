@@ -1,5 +1,6 @@
 package io.hamstring.operator.spec;
 
+import io.hamstring.contract.settings.LookupTableSettings;
 import static io.hamstring.contract.DurationFormat.parse;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -117,6 +118,7 @@ public final class SpecResolver {
   private Pipeline resolve(PipelineIdentity identity) {
     StageValidator.validate(spec, identity, graph, problems);
     TopicValidator.validate(graph, spec.audit.topic, problems);
+    new LookupTableValidator(graph, identity, spec.audit.topic, problems).validate();
     warnOfUnknownBatchKeys();
     warnOfLimitedInterval();
     var pipeline = assemble(identity);
@@ -260,7 +262,8 @@ public final class SpecResolver {
                         Objects.requireNonNullElse(stage.maxRecordsPerSecond, 0)))
                 .withOldestFirst(Boolean.TRUE.equals(stage.oldestFirst))
                 .withStateMemory(StateMemoryResolver.resolve(stage))
-                .withFormats(config.formats()),
+                .withFormats(config.formats())
+.withLookupTables(node.lookupTables().stream().map(table -> new LookupTableSettings(table.name, Node.topicOf(table))).toList()),
             kafka,
             timeouts,
             batch(node).forStage(node.name(), node.type(), graph.inputsOf(node)),

@@ -1,5 +1,6 @@
 package io.hamstring.operator.spec;
 
+import io.hamstring.api.v1alpha1.StageSpec.LookupTableSpec;
 import static java.util.Objects.requireNonNullElse;
 
 import io.hamstring.api.v1alpha1.StageSpec;
@@ -69,6 +70,14 @@ record StageGraph(List<Node> nodes, String prefix) {
       return spec.outputs == null ? List.of() : requireNonNullElse(spec.outputs.topics, List.of());
     }
 
+    List<LookupTableSpec> lookupTables() {
+      return requireNonNullElse(spec.lookupTables, List.of());
+    }
+
+    static String topicOf(LookupTableSpec table) {
+      return requireNonNullElse(table.topic, table.name);
+    }
+
     /** Whether the stage writes to a database, a webhook or a file instead of a topic. */
     boolean deliversOutsideKafka() {
       return type == StageType.SQL
@@ -83,6 +92,10 @@ record StageGraph(List<Node> nodes, String prefix) {
 
     Optional<String> deadLetterTopic() {
       return Optional.ofNullable(spec.onPoison.deadLetterTopic);
+    }
+
+    boolean hasDeadLetterTopic(String topic) {
+      return topic.equals(spec.onPoison.deadLetterTopic);
     }
   }
 
@@ -131,6 +144,11 @@ record StageGraph(List<Node> nodes, String prefix) {
     writer.namedOutputs().forEach(topic -> outputs.add(new Output(topic, writer.outputReader())));
     defaultOutputOf(writer).ifPresent(topic -> outputs.add(new Output(topic, StageType.CUSTOM)));
     return List.copyOf(outputs);
+  }
+
+  /** Whether the topic is among the {@link #outputsOf} the stage. */
+  boolean writes(Node writer, String topic) {
+    return outputsOf(writer).stream().anyMatch(output -> output.topic().equals(topic));
   }
 
   /** A sql stage reads any format, and the writer's image may be older than that type. */

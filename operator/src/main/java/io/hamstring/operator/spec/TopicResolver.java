@@ -16,15 +16,22 @@ import java.util.stream.Stream;
 /** Lists the topics of a valid spec, and decides what the operator may do with each. */
 record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> config) {
 
-  /** All topics, sorted by name. The audit topic may be null. */
+  /**
+   * The topics that the operator can create, sorted by name. The topic of a lookup table is among
+   * them only if a stage writes it, so that a misspelled name cannot result in an empty table.
+   *
+   * @param auditTopic null if the pipeline has none
+   */
   List<RequiredTopic> resolve(String auditTopic) {
     var own = new HashSet<String>();
     var read = new HashSet<String>();
+    var tables = new HashSet<String>();
     var inputsByOutput = new HashMap<String, Set<String>>();
     for (var node : graph.nodes()) {
       var inputs = graph.inputsOf(node);
       own.addAll(graph.topicsBetweenStages(node));
       read.addAll(inputs);
+      node.lookupTables().forEach(table -> tables.add(StageGraph.Node.topicOf(table)));
       Stream.concat(
               graph.outputsOf(node).stream().map(Output::topic), node.deadLetterTopic().stream())
           .forEach(
@@ -32,6 +39,7 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
                   inputsByOutput.computeIfAbsent(topic, first -> new HashSet<>()).addAll(inputs));
     }
     var names = new TreeSet<>(read);
+    names.removeAll(tables);
     names.addAll(inputsByOutput.keySet());
     if (auditTopic != null) {
       names.add(auditTopic);
@@ -39,6 +47,7 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
     return names.stream()
         .map(
             name ->
+                tables.contains(name) ? ofLookupTable(name) :
                 new RequiredTopic(
                     name,
                     partitions(name),
@@ -47,6 +56,18 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
                     growth(own.contains(name)),
                     read.contains(name) ? upstreamOf(name, inputsByOutput) : List.of()))
         .toList();
+  }
+
+  private RequiredTopic ofLookupTable(String name) {
+    var compacted = new HashMap<>(config);
+    compacted.put("cleanup.policy", "compact");
+    return new RequiredTopic(
+        name,
+        spec.partitions,
+        spec.replicationFactor.shortValue(),
+        compacted,
+        Growth.FORBIDDEN_FOR_LOOKUP_TABLE,
+        List.of());
   }
 
   private Growth growth(boolean isBetweenStages) {

@@ -15,6 +15,7 @@ final class TopicValidator {
     INPUT("is read by '%s'"),
     OUTPUT("is written by '%s'"),
     DEAD_LETTERS("is the dead-letter topic of '%s'"),
+    LOOKUP_TABLE("is a lookup table of '%s'"),
     AUDIT("is the audit topic");
 
     private final String description;
@@ -24,6 +25,10 @@ final class TopicValidator {
     }
 
     boolean isCompatibleWith(TopicUse other) {
+      if (this == LOOKUP_TABLE || other == LOOKUP_TABLE) {
+        // LookupTableValidator reports these conflicts, with their own remedies.
+        return true;
+      }
       return this != AUDIT
           && other != AUDIT
           && (this == INPUT || other == INPUT || this == other && this != BETWEEN_STAGES);
@@ -67,6 +72,11 @@ final class TopicValidator {
       node.deadLetterTopic()
           .ifPresent(
               topic -> check.use(topic, TopicUse.DEAD_LETTERS, node, ".onPoison.deadLetterTopic"));
+      for (int i = 0; i < node.lookupTables().size(); i++) {
+        var table = node.lookupTables().get(i);
+        var field = LookupTableValidator.topicField(i, table);
+        check.use(Node.topicOf(table), TopicUse.LOOKUP_TABLE, node, field);
+      }
     }
     if (auditTopic != null) {
       check.use(new UsedTopic(auditTopic, TopicUse.AUDIT, "", "spec.audit.topic"));

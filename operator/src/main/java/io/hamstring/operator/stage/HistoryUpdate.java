@@ -211,7 +211,7 @@ final class HistoryUpdate {
     return switch (problem.kind()) {
       case CRASHING -> Failure.Kind.RECORDS;
       case NO_ROOM -> Failure.Kind.NO_ROOM;
-      case SLOW, NO_NODE, ERROR, INVALID -> Failure.Kind.START;
+      case SLOW, NO_NODE, TABLE_LOADING, TABLE_INACCESSIBLE, ERROR, INVALID -> Failure.Kind.START;
     };
   }
 }

@@ -261,6 +261,8 @@ record PlanningContext(
       case SLOW, NO_NODE, NO_ROOM -> hasLasted(since, limits.start());
       case ERROR ->
           hasLasted(since, live.hasReadyPods() ? limits.start() : limits.startWithoutWorkers());
+      case TABLE_LOADING -> false;
+      case TABLE_INACCESSIBLE -> hasLasted(since, limits.startWithoutWorkers());
       case INVALID, CRASHING -> true;
     };
   }

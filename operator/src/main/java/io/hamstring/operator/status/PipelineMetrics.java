@@ -1,5 +1,6 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.operator.telemetry.StageLookupTables;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.fencing.AdminCallResult;
@@ -149,11 +150,12 @@ public final class PipelineMetrics implements MultiCollector {
     var stateWarnings =
         gauge(
             "hamstring_stage_state_nearly_full",
-            "1 while a worker's state memory is nearly full, else 0");
+            "1 while a worker's memory for state and lookup tables is nearly full, else 0");
     var statusWrites =
         gauge(
             "hamstring_pipeline_status_write_failing",
             "1 if the last write of the status failed, else 0");
+    var tables = new LookupTableMetrics();
     var failing = failingStatusWrites.get();
     for (var entry : all.entrySet()) {
       var key = entry.getKey();
@@ -174,7 +176,8 @@ public final class PipelineMetrics implements MultiCollector {
         add(workers, labels.add("state", "ready"), stage.ready());
         telemetryStore
             .of(key.stage(stage.stage()))
-            .ifPresent(window -> addState(stateUsage, stateWarnings, labels, window.latest()));
+            .ifPresent(window -> { addState(stateUsage, stateWarnings, labels, window.latest());
+ tables.addStage(labels, window.latest()); });
         telemetryStore
             .of(key.stage(stage.stage()))
             .map(window -> window.latest().lag())
@@ -195,6 +198,9 @@ public final class PipelineMetrics implements MultiCollector {
         membershipLosses(all),
         stateUsage.build(),
         stateWarnings.build(),
+        tables.rows.build(),
+        tables.bytes.build(),
+        tables.keylessRecords.build(),
         statusWrites.build(),
         leading.build(),
         unjudged(known.orElse(Coverage.NONE), all),
@@ -228,12 +234,11 @@ public final class PipelineMetrics implements MultiCollector {
       GaugeSnapshot.Builder warnings,
       Labels stage,
       StageObservation latest) {
-    WorkerStateMemory.fullestIn(latest)
-        .ifPresent(
-            fullest -> {
-              add(usage, stage, fullest.usedRatio());
-              add(warnings, stage, WorkerStateMemory.isNearlyFullIn(latest) ? 1 : 0);
-            });
+    var fullest = WorkerStateMemory.fullestIn(latest);
+    fullest.ifPresent(worker -> add(usage, stage, worker.usedRatio()));
+    if (fullest.isPresent() || StageLookupTables.in(latest).areReported()) {
+      add(warnings, stage, WorkerStateMemory.isNearlyFullIn(latest) ? 1 : 0);
+    }
   }
 
   private static InfoSnapshot buildInfo() {
@@ -305,11 +310,11 @@ public final class PipelineMetrics implements MultiCollector {
     return counter.build();
   }
 
-  private static GaugeSnapshot.Builder gauge(String name, String help) {
+  static GaugeSnapshot.Builder gauge(String name, String help) {
     return GaugeSnapshot.builder().name(name).help(help);
   }
 
-  private static void add(GaugeSnapshot.Builder gauge, Labels labels, double value) {
+  static void add(GaugeSnapshot.Builder gauge, Labels labels, double value) {
     gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build());
   }
 }

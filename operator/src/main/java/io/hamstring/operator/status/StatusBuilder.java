@@ -1,5 +1,8 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.operator.telemetry.StageLookupTables;
+import io.hamstring.contract.report.LookupReport;
+import io.hamstring.api.v1alpha1.StageStatus.LookupTableStatus;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus.PipelineStatusSummary;
 import io.hamstring.api.v1alpha1.PipelineCondition;
@@ -214,6 +217,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
       status.unavailableFeatures = latest.unavailableFeatures();
     }
     StateWarnings.lasting(latest).forEach(warning -> addWarning(status, warning));
+    addLookupTables(status, StageLookupTables.in(latest));
     addStateUsage(status, latest);
     new OlderWorkers(BuildInfo.CURRENT.version())
         .warningAbout(stage, latest)
@@ -229,6 +233,20 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
         Optional.ofNullable(window.newestRecovery()).map(StatusBuilder::recovery).orElse(null);
   }
 
+  private static void addLookupTables(StageStatus status, StageLookupTables tables) {
+    var sizes = tables.largestCopies().stream().map(StatusBuilder::lookupTable).toList();
+    status.lookupTables = sizes.isEmpty() ? null : sizes;
+    tables.emptyTableWarnings().forEach(warning -> addWarning(status, warning));
+  }
+
+  private static LookupTableStatus lookupTable(LookupReport.Table table) {
+    var status = new LookupTableStatus();
+    status.name = table.name();
+    status.rows = table.rows();
+    status.bytes = table.bytes();
+    return status;
+  }
+
   private static void addStateUsage(StageStatus status, StageObservation latest) {
     WorkerStateMemory.fullestIn(latest)
         .ifPresent(
@@ -240,12 +258,12 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     if (WorkerStateMemory.isNearlyFullIn(latest)) {
       // The text omits the usage, because each changed warning is written immediately.
       var remedy = WorkerStateMemory.remedyFor(latest);
+      var memory = StageLookupTables.in(latest).areReported() ? "memory for lookup tables and state" : "state memory";
       addWarning(
           status,
           Runbook.pointTo(
               "HamstringStateNearlyFull",
-              "a worker's state memory is nearly full, and its partitions will be blocked at the limit; "
-                  + remedy));
+              "a worker's %s is nearly full, and its partitions will be blocked at the limit; %s".formatted(memory, remedy)));
     }
   }
 
@@ -305,6 +323,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
               status.lag = before.lag;
               status.lagAge = before.lagAge;
               status.state = before.state;
+              status.lookupTables = before.lookupTables;
               status.lastRecovery = before.lastRecovery;
             });
   }

@@ -210,7 +210,7 @@ final class SilenceCauses {
       case DEAD_LETTERS_REFUSED, DEAD_LETTERS_WITHOUT_BODY ->
           "%s cannot reprocess dead letters: %s; see status.replays".formatted(pod, detail);
       // These details end with the worker's own remedy.
-      case LOOKUP_TABLE -> quote + detailsIn(SymptomType.PARTITION_STALLED);
+      case LOOKUP_TABLE -> quote;
       case NO_RECORD_SUCCEEDS -> quote + detailsIn(SymptomType.PROCESSOR_UNAVAILABLE);
       case DATABASE_AHEAD -> quote + detailsIn(SymptomType.DATA_LOSS);
       case TRANSACTION_NOT_ENDED -> quote + detailsIn(SymptomType.BLOCKED_BY_TRANSACTION);
@@ -278,6 +278,9 @@ final class SilenceCauses {
   private static String causeOfWait(Partition partition, PartitionWait wait) {
     if (WaitKind.of(wait) == WaitKind.OPEN_TRANSACTION) {
       return "A transaction blocks %s; see the BlockedByTransaction condition".formatted(partition);
+    }
+    if (WaitKind.of(wait) == WaitKind.LOOKUP_TABLE) {
+      return "%s is waiting: %s".formatted(partition, wait.detail());
     }
     if (WaitKind.of(wait) == WaitKind.LEADER) {
       return wait.detail() == null

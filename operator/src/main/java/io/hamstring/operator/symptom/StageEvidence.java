@@ -162,7 +162,8 @@ record StageEvidence(
       case OPEN_TRANSACTION -> SymptomType.BLOCKED_BY_TRANSACTION;
       case PROCESSOR -> SymptomType.PROCESSOR_UNAVAILABLE;
       case STATE -> SymptomType.STATE_DEGRADED;
-      case LEADER, LOOKUP_TABLE, UNKNOWN -> SymptomType.PARTITION_STALLED;
+      case LOOKUP_TABLE -> LookupTableRules.symptomOf(wait.cause());
+      case LEADER, UNKNOWN -> SymptomType.PARTITION_STALLED;
     };
   }
 

@@ -69,7 +69,8 @@ public final class SymptomEvaluator {
     var evidence = new StageEvidence(stage, window, thresholds, now, active);
     var ends = new ProblemEnds(evidence);
     var conditions = new EnumMap<SymptomType, ObservedCondition>(SymptomType.class);
-    RULES.forEach((type, rule) -> conditions.put(type, ends.decide(type, rule.apply(evidence))));
+    var tables = new LookupTableRules(evidence);
+    RULES.forEach((type, rule) -> conditions.put(type, ends.decide(type, tables.over(type, rule.apply(evidence)))));
     return conditions;
   }
 

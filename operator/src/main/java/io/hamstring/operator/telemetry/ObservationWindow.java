@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param recoveries recoveries of all workers, including those that no longer exist
  * @param newestRecovery the newest recovery, however old, or null
  * @param needsChangelog whether the stage is known to have a store that no look-back refills
+ * @param lastTableWait the latest poll in which the stage was waiting for a lookup table
  */
 public record ObservationWindow(
     Instant startedAt,
@@ -36,7 +37,8 @@ public record ObservationWindow(
     boolean needsChangelog,
     MembershipHistory memberships,
     BacklogHistory backlog,
-    TopicCreation topicCreation) {
+    TopicCreation topicCreation,
+    Optional<Instant> lastTableWait) {
 
   static final int MAX_SAMPLES = 60;
   private static final int MAX_RECOVERIES = 200;
@@ -63,7 +65,7 @@ public record ObservationWindow(
             memory.needsChangelog(),
             MembershipHistory.of(memory),
             BacklogHistory.EMPTY,
-            TopicCreation.NONE)
+            TopicCreation.NONE, Optional.empty())
         .plus(span, observation);
   }
 
@@ -112,7 +114,8 @@ public record ObservationWindow(
         observation.origins().needsChangelog().orElse(needsChangelog),
         memberships.plus(earlier, completed, recent, span),
         backlog.plus(observation),
-        topicCreation.plus(current));
+        topicCreation.plus(current),
+ StageLookupTables.in(observation).currentWait().map(wait -> observation.at()).or(() -> lastTableWait));
   }
 
   /** A newer report of a recovery replaces the earlier one, because its cause may have changed. */
@@ -171,7 +174,12 @@ public record ObservationWindow(
         needsChangelog,
         memberships,
         keepsBacklog ? backlog : BacklogHistory.EMPTY,
-        topicCreation);
+        topicCreation, lastTableWait);
+  }
+
+  /** Whether a poll within this time before the latest one has shown a wait for a lookup table. */
+  public boolean hasWaitedForTableWithin(Duration time) {
+    return lastTableWait.filter(at -> !at.plus(time).isBefore(latest.at())).isPresent();
   }
 
   public Duration observedDuration() {

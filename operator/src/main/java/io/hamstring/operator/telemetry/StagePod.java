@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.util.Optional;
  * A pod that runs or is about to.
  *
  * @param readySince empty unless it is ready
+ * @param problem as Kubernetes reports it, or else the worker's wait for a lookup table
  * @param poll empty until the operator has polled its worker
  */
 public record StagePod(
@@ -18,6 +20,12 @@ public record StagePod(
     Optional<StartProblem> problem,
     Optional<Poll> poll) {
 
+  public StagePod {
+    if (problem.isEmpty() && readySince.isEmpty()) {
+      problem = poll.flatMap(Poll::tables).flatMap(tables -> StartProblem.ofTables(name, tables));
+    }
+  }
+
   /**
    * What the last poll has found.
    *
@@ -26,13 +34,25 @@ public record StagePod(
    * @param partitionWithLag one of the worker's partitions in which records wait
    * @param failedRecord the latest record that failed its trial; not reported before 0.5.0
    * @param hasAnswered false if the report is missing or comes from an earlier poll
+   * @param tables empty for a stage without lookup tables
    */
   public record Poll(
       boolean wasReady,
       Optional<WorkerReport> report,
       Optional<String> partitionWithLag,
       Optional<FailedRecord> failedRecord,
-      boolean hasAnswered) {
+      boolean hasAnswered,
+      Optional<LookupReport> tables) {
+
+    /** A poll of a worker without lookup tables. */
+    public Poll(
+        boolean wasReady,
+        Optional<WorkerReport> report,
+        Optional<String> partitionWithLag,
+        Optional<FailedRecord> failedRecord,
+        boolean hasAnswered) {
+      this(wasReady, report, partitionWithLag, failedRecord, hasAnswered, Optional.empty());
+    }
 
     /** A poll without a failed record. */
     public Poll(

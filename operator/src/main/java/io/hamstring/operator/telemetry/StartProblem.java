@@ -1,5 +1,8 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.LookupReport;
+import java.util.Optional;
 import java.time.Instant;
 
 /**
@@ -20,9 +23,33 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
     return specAdvice.isEmpty() ? reason : reason + "; " + specAdvice;
   }
 
-  /** Whether the pod only waits for a node, for room or for its image. */
+  /**
+   * Why a running worker is not ready, if the cause is a lookup table. Waits of a worker whose
+   * tables are loaded count only if they do not end by themselves.
+   */
+  public static Optional<StartProblem> ofTables(String pod, LookupReport tables) {
+    return tables
+        .firstWait()
+        .map(
+            wait ->
+                new StartProblem(
+                    kindOf(wait.cause()),
+                    "pod %s is not ready: %s"
+                        .formatted(pod, ReportedText.shortened(String.valueOf(wait.detail()))),
+                    wait.since()))
+        .filter(problem -> !problem.isOnlyWaiting() || !tables.isLoaded());
+  }
+
+  private static Kind kindOf(WaitCause cause) {
+    if (cause == WaitCause.TABLE_MISSING || cause == WaitCause.TABLE_FORBIDDEN) {
+      return Kind.TABLE_INACCESSIBLE;
+    }
+    return cause == WaitCause.TABLE_TOO_LARGE ? Kind.INVALID : Kind.TABLE_LOADING;
+  }
+
+  /** Whether the pod only waits for a node, for room, for its image or for a lookup table. */
   public boolean isOnlyWaiting() {
-    return kind == Kind.SLOW || kind == Kind.NO_NODE || kind == Kind.NO_ROOM;
+    return kind == Kind.SLOW || kind == Kind.NO_NODE || kind == Kind.NO_ROOM || kind == Kind.TABLE_LOADING;
   }
 
   /** The kinds differ in what may end the problem. */
@@ -33,6 +60,10 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
     NO_NODE,
     /** It may end when another pod of the stage stops. */
     NO_ROOM,
+    /** The worker runs, and is loading a lookup table. This has no time limit. */
+    TABLE_LOADING,
+    /** The topic of a lookup table is missing, or the worker is not authorized to read it. */
+    TABLE_INACCESSIBLE,
     /** It may end by itself, as with the next attempt to pull. */
     ERROR,
     /** Only another version ends it. */

@@ -43,24 +43,37 @@ public record WorkerStateMemory(
         .max(Comparator.comparingDouble(WorkerStateMemory::usedRatio));
   }
 
-  /** Whether any worker has reached the warning threshold. */
+  /** Whether any worker has reached the warning threshold, with its state or its lookup tables. */
   public static boolean isNearlyFullIn(StageObservation stage) {
-    return in(stage).flatMap(worker -> worker.usage.stream()).anyMatch(StateUsage::nearlyFull);
+    return in(stage).flatMap(worker -> worker.usage.stream()).anyMatch(StateUsage::nearlyFull)
+ || StageLookupTables.in(stage).areNearlyFull();
   }
 
   /**
-   * Recommends a memory limit that fits the state of the fullest worker, and is at least twice that
+   * Recommends a memory limit that fits the state and lookup tables of the fullest worker, and is at least twice that
    * worker's limit. During a rollout, the spec and other workers can have a higher limit already.
    */
   public static String remedyFor(StageObservation stage) {
     long mebibytes =
-        in(stage)
+        stage.workers().stream().flatMap(worker -> withTables(worker).stream())
             .max(Comparator.comparingDouble(WorkerStateMemory::requiredRatio))
             .map(WorkerStateMemory::suggestedMebibytes)
             .orElse(0L);
     var quantity = mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
     return "increase the stage's template.resources.limits.memory"
         + (mebibytes > 0 ? ", for example to " + quantity : "");
+  }
+
+  /** The memory that a worker's stores and lookup tables share, as if it were all state. */
+  private static Optional<WorkerStateMemory> withTables(WorkerObservation worker) {
+    var state = of(worker);
+    var tables = worker.extensions().lookup();
+    if (tables == null || tables.limit() <= 0) {
+      return state;
+    }
+    long required = tables.bytes() + state.map(WorkerStateMemory::requiredBytes).orElse(0L);
+    return Optional.of(
+        new WorkerStateMemory(required, tables.limit(), Optional.empty(), worker.memoryLimit()));
   }
 
   private static Stream<WorkerStateMemory> in(StageObservation stage) {
@@ -84,6 +97,10 @@ public record WorkerStateMemory(
   }
 
   private double requiredRatio() {
-    return usedRatio() + (double) usage.map(StateUsage::awaitedBytes).orElse(0L) / limit;
+    return (double) requiredBytes() / limit;
+  }
+
+  private long requiredBytes() {
+    return usedBytes() + usage.map(StateUsage::awaitedBytes).orElse(0L);
   }
 }

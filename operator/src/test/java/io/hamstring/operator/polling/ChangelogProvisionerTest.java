@@ -115,7 +115,7 @@ class ChangelogProvisionerTest {
     var warnings = new ArrayList<TopicWarning>();
     var changelogs = new ChangelogProvisioner(pipelines, store);
     changelogs.provision(new TopicProvisioner(admin, warnings::add), Map.of(), failures, 2);
-    notifier.warn(pipelines, warnings, changelogs, ClusterPoll.Scope.ALL);
+    notifier.warn(pipelines, warnings, changelogs, new RetentionPoller(), ClusterPoll.Scope.ALL);
     return changelogs.problemsOf(STAGE, failures, new ChangelogSettingsCheck()).failures();
   }
 

@@ -559,6 +559,36 @@ class TelemetryPollerTest {
             sized -> assertThat(sized).contains("own-size:").doesNotContain("not inherited"));
   }
 
+  @Test
+  void lookupTableWhoseRowsCanExpireIsAnnouncedAndAMissingOneIsNotCreated() throws Exception {
+    create("by-time", Map.of("cleanup.policy", "compact,delete"));
+    create("by-size", Map.of("retention.ms", "-1", "retention.bytes", "1000000"));
+    create("compacted", Map.of("cleanup.policy", "compact", "retention.ms", "1000"));
+    create("endless", Map.of("retention.ms", "-1"));
+    var plain = managing("tables", after("compacted", "tables-in", Map.of("retention.ms", "9000")));
+
+    telemetryPoller.watch(
+        new PipelinePollConfig(
+            plain.key(),
+            plain.kafkaCluster(),
+            plain.groupProtocol(),
+            plain.transactionTimeout(),
+            plain.managedTopics(),
+            plain.stages(),
+            Set.of("by-time", "by-size", "compacted", "endless", "misspelled")));
+
+    await().atMost(PATIENCE).until(() -> warnings.size() >= 2);
+    var announcedAt = Instant.now();
+    var window = seen("tables", later -> later.latest().at().isAfter(announcedAt.plusSeconds(1)));
+    assertThat(window.latest().topicProblems()).isEmpty();
+    assertThat(warnings)
+        .allMatch(warning -> warning.startsWith("tables LookupTableNotCompacted topic "))
+        .satisfiesExactlyInAnyOrder(
+            warning -> assertThat(warning).contains("by-time:", "retention.ms=604800000"),
+            warning -> assertThat(warning).contains("by-size:", "retention.bytes=1000000"));
+    assertThat(admin.listTopics().names().get()).doesNotContain("misspelled");
+  }
+
   private static RequiredTopic after(String source, String name, Map<String, String> config) {
     return new RequiredTopic(name, 1, (short) 1, config, Growth.ALLOWED, List.of(source));
   }

@@ -1,5 +1,7 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.contract.report.LookupReport.Table;
+import io.hamstring.operator.telemetry.TableWorkers;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,6 +99,60 @@ class StateUsageStatusTest {
     var status = statusOf(resource, StageObservations.at(0).worker(larger).worker(old).build());
 
     assertThat(status.warnings).singleElement().asString().contains("to 768Mi");
+  }
+
+  @Test
+  void lookupTablesAreShownAndAStatelessStageHasNoState() {
+    var status =
+        statusWithTables(
+            false,
+            new Table("merchants", "shop.merchants", 7, 1200, 2, true, null),
+            new Table("rates", "rates", 3, 400, 0, false, null));
+
+    assertThat(status.lookupTables)
+        .extracting(table -> table.name + " " + table.rows + " " + table.bytes)
+        .containsExactly("merchants 7 1200");
+    assertThat(status.state).isNull();
+    assertThat(status.warnings).isNull();
+    assertThat(registry.scrape())
+        .containsPattern("hamstring_stage_lookup_table_rows.*table=\"merchants\"} 7.0\n")
+        .containsPattern("hamstring_stage_lookup_table_bytes.* 1200.0\n")
+        .containsPattern("hamstring_stage_lookup_table_keyless_records.* 2.0\n")
+        .containsPattern("hamstring_stage_state_nearly_full.* 0.0\n")
+        .doesNotContain("rates", "hamstring_stage_state_usage_ratio");
+  }
+
+  @Test
+  void anEmptyTableIsAWarningOnceItIsLoaded() {
+    var status =
+        statusWithTables(
+            false,
+            new Table("merchants", "shop.merchants", 0, 0, 0, true, null),
+            new Table("rates", "rates", 0, 0, 9, true, null),
+            new Table("zones", "zones", 0, 0, 0, false, null));
+
+    assertThat(status.warnings)
+        .satisfiesExactly(
+            text -> assertThat(text).contains("merchants is empty", "topic shop.merchants"),
+            text -> assertThat(text).contains("rates is empty", "with a key"));
+  }
+
+  @Test
+  void theMemoryWarningCoversTheTablesOfAStatelessStage() {
+    var status = statusWithTables(true, new Table("merchants", "m", 7, 85 << 20, 0, true, null));
+
+    assertThat(status.warnings)
+        .singleElement()
+        .asString()
+        .contains("lookup tables", "nearly full", "to 768Mi");
+    assertThat(registry.scrape()).containsPattern("hamstring_stage_state_nearly_full.* 1.0\n");
+  }
+
+  private StageStatus statusWithTables(boolean nearlyFull, Table... tables) {
+    var worker = TableWorkers.observed(Report.of("w-0", 1), nearlyFull, tables);
+    return statusOf(
+        TestSpecs.sample("minimal-pipeline"),
+        StageObservations.at(0).partition(0, 1, 1).worker(worker).build());
   }
 
   private static StateUsage usage(long mebibytes, boolean nearlyFull) {

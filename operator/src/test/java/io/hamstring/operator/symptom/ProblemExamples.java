@@ -1,5 +1,6 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.operator.telemetry.TableWorkers;
 import static io.hamstring.operator.symptom.ObservedStage.caughtUp;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
@@ -70,6 +71,7 @@ final class ProblemExamples {
     examples.recordsFail();
     examples.callsTimeOut();
     examples.stateIsDamaged();
+    examples.tablesAreAwaited();
     examples.groupHasTrouble();
     examples.historyIsLost();
     examples.retentionEnds();
@@ -168,6 +170,16 @@ final class ProblemExamples {
         new ObservedStage(),
         100,
         at -> StageObservations.at(at).partition(0, 5, 90).partition(1, at, 900).member("w-0", 0));
+  }
+
+  private void tablesAreAwaited() {
+    for (var cause : TableWorkers.WAIT_CAUSES) {
+      var blocked = TableWorkers.waiting(worker().blocked(0, cause, ADVICE), cause, ADVICE);
+      watch(
+          new ObservedStage(),
+          60,
+          at -> StageObservations.at(at).partition(0, 5, 90).worker(blocked.at(T0.plusSeconds(at))));
+    }
   }
 
   private void recordsFail() {

@@ -144,7 +144,8 @@ public record LiveStageReader(
                       .findFirst();
               var failed = report.map(fresh -> worker.extensions().failedRecord());
               var hasAnswered = report.isPresent() && worker.hasNewReport();
-              return new StagePod.Poll(worker.ready(), report, withLag, failed, hasAnswered);
+              var tables = report.map(fresh -> worker.extensions().lookup());
+              return new StagePod.Poll(worker.ready(), report, withLag, failed, hasAnswered, tables);
             });
   }
 
