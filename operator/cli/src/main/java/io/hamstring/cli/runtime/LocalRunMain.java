@@ -100,15 +100,17 @@ public final class LocalRunMain implements Callable<Integer> {
     try (var folder = RunFolder.create("runs")) {
       var file = checkedPipeline(folder);
       var input = checkedInput(folder, file);
+      var tables = checkedTables(folder, file);
       input.notes().forEach(note -> out.println("input       " + note));
+      tables.notes().forEach(note -> out.println("input       " + note));
       options.orderNote(file).ifPresent(note -> out.println("input       " + note));
       folder.requireSpace();
       try (var registry = checkedRegistry(folder, file, input);
           var userKafka = options.kafka == null ? null : userKafka(folder, file)) {
         if (userKafka != null) {
-          inspect(userKafka, input);
+          inspect(userKafka, input, tables);
         }
-        return run(folder.path(), file, input, userKafka, registry).code();
+        return run(folder.path(), file, input, tables, userKafka, registry).code();
       }
     } catch (IOException e) {
       throw new RunFailedException(e.getMessage());
@@ -143,6 +145,16 @@ public final class LocalRunMain implements Callable<Integer> {
     }
   }
 
+  private TableInput checkedTables(RunFolder folder, PipelineFile file)
+      throws RunFailedException, IOException {
+    try {
+      return options.tableInput(file);
+    } catch (IOException invalid) {
+      folder.discard();
+      throw new RunFailedException(ExitStatus.USAGE, invalid.getMessage());
+    }
+  }
+
   /** Input that does not fit its schema ends the run before anything is started or written. */
   private RegistryRecords checkedRegistry(RunFolder folder, PipelineFile file, RunInput input)
       throws RunFailedException, IOException {
@@ -170,14 +182,14 @@ public final class LocalRunMain implements Callable<Integer> {
     }
   }
 
-  private void inspect(UserKafka kafka, RunInput input)
+  private void inspect(UserKafka kafka, RunInput input, TableInput tables)
       throws RunFailedException, IOException, InterruptedException {
     progressDisplay.print(
         "kafka       " + options.kafka + "; topics and offsets are retained after the run");
     var objections =
         kafka.inspect(
             Installation.current().writableFolder("offsets"),
-            input.topics(),
+            Stream.concat(input.topics().stream(), tables.topics().stream()).toList(),
             options.confirmedGroups,
             progressDisplay::print);
     objections.warnings().forEach(warning -> progressDisplay.print("warning     " + warning));
@@ -196,7 +208,7 @@ public final class LocalRunMain implements Callable<Integer> {
 
   /** Starts a broker if {@code userKafka} is null. */
   private ExitStatus run(
-      Path folder, PipelineFile file, RunInput input, UserKafka userKafka, RegistryRecords registry)
+      Path folder, PipelineFile file, RunInput input, TableInput tables, UserKafka userKafka, RegistryRecords registry)
       throws RunFailedException, InterruptedException, IOException {
     progressDisplay.print(
         "starting    %sa Kubernetes API server and the operator …"
@@ -240,6 +252,7 @@ public final class LocalRunMain implements Callable<Integer> {
           out.println("clickhouse  " + sink.url() + ", database " + PipelineFile.DATABASE);
         }
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
+        tables.write(run.asOperator(), run.asWorker(), userKafka == null || file.resolve().createTopics(), progressDisplay::print);
         run.create(entries);
         report = feedAndAudit(cluster, run, input, sink, registry);
         warnings = run.warnings();

@@ -162,6 +162,27 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
         .anyMatch(input -> topic == null || input.asText().equals(topic));
   }
 
+  /**
+   * Whether this is the topic of a lookup table, or the name of one and of no input topic.
+   *
+   * @param name can be null
+   */
+  boolean isLookupTable(String name) {
+    var stages = object().at("/spec/stages");
+    boolean isInput =
+        stages
+            .valueStream()
+            .flatMap(stage -> stage.at("/inputs/topics").valueStream())
+            .anyMatch(input -> input.asText().equals(name));
+    return stages
+        .valueStream()
+        .flatMap(stage -> stage.path("lookupTables").valueStream())
+        .anyMatch(
+            table ->
+                table.path(table.hasNonNull("topic") ? "topic" : "name").asText().equals(name)
+                    || !isInput && table.path("name").asText().equals(name));
+  }
+
   /** The size up to which the workers can write a record. */
   OutputLimit outputLimit() {
     return new OutputLimit(

@@ -112,6 +112,13 @@ public final class RecordFeed implements AutoCloseable {
     return Optional.ofNullable(failure.get());
   }
 
+  /** Waits until all records are acknowledged, or one has failed. */
+  void awaitEnd() throws InterruptedException {
+    while (thread.isAlive() && failure.get() == null) {
+      thread.join(RATE_CHECK_MILLIS);
+    }
+  }
+
   /** Stops sending, and waits until the records that were sent are acknowledged. */
   public void stop() throws InterruptedException {
     stopped = true;

@@ -51,6 +51,7 @@ final class RunDiagnosis {
                     >= 0)
         .findFirst()
         .or(() -> condition(one -> FAILED_START.contains(one.type + "=" + one.status)))
+        .or(() -> condition(one -> one.status.equals("True") && isTableUnusable(one.reason)))
         .or(() -> workers.crashLoops().stream().findFirst())
         .or(this::permanentWait);
   }
@@ -64,10 +65,14 @@ final class RunDiagnosis {
                     one -> one.status.equals("True") && staysBlocked(one.type, one.reason, idle)));
   }
 
+  private static boolean isTableUnusable(String reason) {
+    return "LookupTableMissing".equals(reason) || "LookupTableTooLarge".equals(reason);
+  }
+
   /** Whether waiting is useless while a condition with this type and reason is true. */
   static boolean staysBlocked(String type, String reason, Duration idle) {
     return switch (type) {
-      case "ProcessorUnavailable" -> "StageCannotRun".equals(reason);
+      case "ProcessorUnavailable" -> "StageCannotRun".equals(reason) || isTableUnusable(reason);
       case "PoisonRecords" ->
           "PartitionBlocked".equals(reason) && idle.compareTo(BLOCKED_TIMEOUT) > 0;
       case "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;

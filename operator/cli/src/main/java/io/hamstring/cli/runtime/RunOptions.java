@@ -82,6 +82,8 @@ public final class RunOptions {
 
   private final List<CheckedFile> checkedInputs = new ArrayList<>();
 
+  private final List<InputFile> tableFiles = new ArrayList<>();
+
   /** What a line of the input file is. */
   enum InputFormat {
     /** The value of a record. */
@@ -237,9 +239,22 @@ public final class RunOptions {
     return new RunInput(checkedInputs, inputFormat, settings.inputTopics());
   }
 
+  /** The files of lookup tables, for a pipeline that is valid. */
+  TableInput tableInput(PipelineFile file) throws IOException {
+    var tables = new TableInput(tableFiles, file);
+    if (kafka == null) {
+      tables.requireAllTables();
+    }
+    return tables;
+  }
+
   private void checkInputs(PipelineFile file) throws RunFailedException {
     try {
       for (var input : inputs) {
+        if (file.isLookupTable(input.topic())) {
+          tableFiles.add(input);
+          continue;
+        }
         var collectors =
             file.isReadByOwnStage(input.topic()) ? List.<JsonNode>of() : file.collectorConfigs();
         checkedInputs.add(
@@ -274,7 +289,7 @@ public final class RunOptions {
 
   /** Whether the run feeds generated DNS traffic. */
   boolean generatesTraffic() {
-    return inputs.isEmpty() && kafka == null;
+    return checkedInputs.isEmpty() && kafka == null;
   }
 
   private static RunFailedException usage(String message) {

@@ -86,6 +86,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
         "Problems",
         problems().stream().flatMap(this::perStage).flatMap(this::describe).toList());
     addSection(lines, "State memory (fullest worker)", stateUsage());
+    addSection(lines, "Lookup tables", lookupTables());
     addSection(lines, "Replays", replays());
     addSection(lines, "Notes", notes());
     return lines.stream().map(PrintableText::of).toList();
@@ -256,6 +257,21 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
       }
     }
     return lines;
+  }
+
+  private List<String> lookupTables() {
+    var rows = new ArrayList<>(List.of(List.of("STAGE", "TABLE", "ROWS", "BYTES")));
+    for (var stage : listOf(status().stages)) {
+      for (var table : listOf(stage.lookupTables)) {
+        rows.add(
+            List.of(
+                stage.name,
+                table.name,
+                Objects.toString(table.rows, UNKNOWN),
+                Objects.toString(table.bytes, UNKNOWN)));
+      }
+    }
+    return rows.size() == 1 ? List.of() : table(rows);
   }
 
   private List<String> replays() {

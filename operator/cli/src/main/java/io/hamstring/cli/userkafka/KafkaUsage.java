@@ -38,6 +38,11 @@ record KafkaUsage(
     for (var topic : pipeline.topics()) {
       lines.add("topic       %s: %s; %s".formatted(topic.name(), roles(topic), describe(topic)));
     }
+    for (var topic : externalTables()) {
+      lines.add(
+          "topic       %s: read as a lookup table%s; %s"
+              .formatted(topic, fedTopics.contains(topic) ? " and written by --input" : "", describeTable(topic)));
+    }
     for (var stage : pipeline.stages()) {
       for (var input : stage.inputTopics()) {
         var changelog = ChangelogTopics.name(stage.group(), input);
@@ -51,6 +56,31 @@ record KafkaUsage(
       }
     }
     return lines.stream().map(PrintableText::of).toList();
+  }
+
+  /** The topics of the lookup tables that no stage writes. The operator does not create them. */
+  private List<String> externalTables() {
+    return pipeline.stages().stream()
+        .flatMap(stage -> stage.lookupTopics().stream())
+        .filter(name -> pipeline.topics().stream().noneMatch(topic -> topic.name().equals(name)))
+        .distinct()
+        .toList();
+  }
+
+  private String describeTable(String topic) {
+    if (contents.partitions(topic) == 0) {
+      return willBeCreated(topic) ? "will be created" : "does not exist";
+    }
+    if (!contents.hasRecords(topic)) {
+      return "is empty";
+    }
+    return fedTopics.contains(topic)
+        ? "already has records, and the input file will overwrite rows with the same keys"
+        : "has records";
+  }
+
+  private boolean willBeCreated(String table) {
+    return pipeline.createTopics() && fedTopics.contains(table);
   }
 
   private String describe(PipelineStage stage) {
@@ -161,6 +191,13 @@ record KafkaUsage(
                 .formatted(
                     topic.name(),
                     isAudit(topic) ? ", or specify another topic in spec.audit.topic" : ""));
+      }
+    }
+    for (var topic : externalTables()) {
+      if (contents.partitions(topic) == 0 && !willBeCreated(topic)) {
+        refusals.add(
+            "the topic %s of a lookup table does not exist; correct its name, or create it and write its rows"
+                .formatted(topic));
       }
     }
     return refusals.stream().map(PrintableText::of).toList();

@@ -1,5 +1,6 @@
 package io.hamstring.cli.watch;
 
+import io.hamstring.contract.settings.LookupTableSettings;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.hamstring.contract.StageType;
@@ -87,10 +88,20 @@ public record PipelineSettings(List<WorkerSettings> workers) {
         .toList();
   }
 
+  /** The lookup tables of all stages, without duplicates. */
+  public List<LookupTableSettings> lookupTables() {
+    return stages().stream().flatMap(stage -> stage.lookupTables().stream()).distinct().toList();
+  }
+
+  public List<String> lookupTopics() {
+    return lookupTables().stream().map(LookupTableSettings::topic).distinct().toList();
+  }
+
   /** All topics that the pipeline may use, including changelogs and the audit topic. */
   public Set<String> allTopics() {
     var topics = writtenTopics();
     Optional.ofNullable(auditTopic()).ifPresent(topics::add);
+    topics.addAll(lookupTopics());
     for (var stage : stages()) {
       topics.addAll(stage.inputs());
       stage.inputs().forEach(input -> topics.add(ChangelogTopics.name(stage.group(), input)));
@@ -112,6 +123,7 @@ public record PipelineSettings(List<WorkerSettings> workers) {
   public Set<String> finalTopics() {
     var topics = topics(stage -> true);
     stages().forEach(stage -> topics.removeAll(stage.inputs()));
+    lookupTopics().forEach(topics::remove);
     return topics;
   }
 

@@ -152,18 +152,25 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
     return pods()
         .flatMap(
             pod ->
-                warningsIn(reportOf(pod).path("diagnostics"))
+                warningsIn(reportOf(pod))
                     .map(warning -> "stage %s: %s".formatted(stageOf(pod), warning)))
         .map(PrintableText::of)
         .distinct()
         .toList();
   }
 
-  private static Stream<String> warningsIn(JsonNode diagnostics) {
-    return Stream.concat(
+  private static Stream<String> warningsIn(JsonNode report) {
+    var diagnostics = report.path("diagnostics");
+    var emptyTables =
+        report
+            .at("/extensions/lookup/tables")
+            .valueStream()
+            .filter(table -> table.path("loaded").asBoolean() && table.path("rows").asLong() == 0)
+            .map(table -> "lookup table %s is empty, so no lookup finds a row".formatted(table.path("name").asText()));
+    return Stream.concat(Stream.concat(
             diagnostics.at("/state/warnings").valueStream().map(one -> one.path("detail")),
             diagnostics.path("warnings").valueStream())
-        .map(JsonNode::asText);
+        .map(JsonNode::asText), emptyTables);
   }
 
   private static String describe(Pod pod, JsonNode partition) {

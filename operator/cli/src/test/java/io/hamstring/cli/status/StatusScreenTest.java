@@ -69,6 +69,19 @@ class StatusScreenTest {
   }
 
   @Test
+  void lookupTablesShowTheirRowsAndBytes() {
+    var stages = "[{name: a, lookupTables: [{name: merchants, rows: 2000, bytes: 280000}]}, {name: b}]";
+
+    assertThat(screen(HEAD + "status: {stages: " + stages + "}"))
+        .contains(
+            """
+            Lookup tables
+              STAGE   TABLE       ROWS   BYTES
+              a       merchants   2000   280000\
+            """);
+  }
+
+  @Test
   void aPipelineWithoutAnOperatorIsNotCalledHealthy() {
     assertThat(screen(HEAD)).contains(": unknown", "No operator has reported a status");
   }

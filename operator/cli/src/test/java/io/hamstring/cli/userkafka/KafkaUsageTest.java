@@ -126,6 +126,24 @@ class KafkaUsageTest {
     assertThat(usage(own).objections()).as("a second run").isEqualTo(NONE);
   }
 
+  @Test
+  void aMissingLookupTableIsRefusedAlthoughTopicsAreCreated() throws IOException {
+    spec =
+        spec.replace(
+            "type: alerter", "type: custom, processor: {className: a.B}, lookupTables: [{name: t}]");
+
+    assertThat(usage(UNUSED).lines())
+        .contains("topic       t: read as a lookup table; does not exist");
+    assertThat(usage(UNUSED).objections().refusals())
+        .singleElement()
+        .asString()
+        .contains("the topic t of a lookup table does not exist");
+
+    firstOffsets.put(new TopicPartition("t", 0), 0L);
+    ends.put(new TopicPartition("t", 0), 3L);
+    assertThat(usage(UNUSED).objections()).isEqualTo(NONE);
+  }
+
   private static void assertAdvice(Objections objections) {
     assertThat(String.join("\n", objections.advice()))
         .containsSubsequence(
