@@ -78,7 +78,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
       }
       var runner =
           new RoundRunner<Throughput>(
-              workload,
+              workload.toString(),
               out,
               Throughput::recordsPerSecond,
               run -> format("%,12.0f records/s", run.recordsPerSecond()));
@@ -119,7 +119,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
                     .measure(one));
     var runner =
         new RoundRunner<Latency>(
-            Workload.LATENCY,
+            Workload.LATENCY.toString(),
             out,
             run -> 1 / run.p50(),
             run ->

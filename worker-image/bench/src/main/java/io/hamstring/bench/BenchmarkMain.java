@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
       StateTakeoverMain.class,
       RestoreMain.class,
       LargeStateMain.class,
+      LookupMain.class,
       NewWorkerMain.class,
       SqlMain.class,
       ListenerMain.class,

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * @param speed higher is better
  */
 record RoundRunner<R>(
-    Workload workload, PrintStream out, ToDoubleFunction<R> speed, Function<R, String> summary) {
+    String workload, PrintStream out, ToDoubleFunction<R> speed, Function<R, String> summary) {
 
   /** One run of a candidate. */
   interface Run<R> {

@@ -24,6 +24,8 @@ class BenchmarkMainTest {
           --workloads fast    | --workloads
           --only core,streams | streams is no candidate of the workloads [transform, latency]
           --only parallel     | or change --workloads
+          lookup --rows 0     | --rows must be between 1 and
+          lookup --writes 0   | --writes and --rounds must be at least 1
           new-worker --rate 0 | --rate must be at least 1
           new-worker --ages 2000 | --rate times the highest of --ages must be at most
           new-worker --baseline absent | absent has no worker image

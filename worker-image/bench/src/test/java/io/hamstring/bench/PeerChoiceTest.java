@@ -90,7 +90,7 @@ class PeerChoiceTest {
     var out = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     var runner =
         new RoundRunner<Throughput>(
-            workload, out, Throughput::recordsPerSecond, Throughput::candidate);
+            workload.toString(), out, Throughput::recordsPerSecond, Throughput::candidate);
     var choice =
         new PeerChoice<>(runner, rounds -> Ratio.of(new WorkloadResult(workload, size, rounds)));
     return choice.choose(entries, used).stream().map(Entry::name).toList();

@@ -1,28 +1,35 @@
 package io.hamstring.bench.workload;
 
+import java.util.function.IntFunction;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.hamstring.bench.workload.Input.Position;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** Checks that each committed order is written exactly once, with its item count added. */
+/** Checks that each committed order is written exactly once, with one field added. */
 public final class EnrichmentCheck implements OutputCheck {
 
-  private static final String ADDED_FIELD = ",\"itemCount\":" + Orders.ITEMS + "}";
-
   private final Input input;
+  private final IntFunction<String> addedField;
   private final BitSet seen = new BitSet();
 
+  /** Expects the order's item count. */
   public EnrichmentCheck(Input input) {
+    this(input, id -> "\"itemCount\":" + Orders.ITEMS);
+  }
+
+  /** Expects the JSON field that {@code addedField} returns for the order's ID. */
+  EnrichmentCheck(Input input, IntFunction<String> addedField) {
     this.input = input;
+    this.addedField = addedField;
   }
 
   @Override
   public void accept(byte[] key, byte[] value) {
     var text = new String(value, US_ASCII);
-    int id = Integer.parseInt(text.substring(Orders.START.length(), text.indexOf(',')));
-    var expected = new String(Orders.order(id), 0, Orders.SIZE - 1, US_ASCII) + ADDED_FIELD;
+    int id = Orders.idOf(value);
+    var expected = new String(Orders.order(id), 0, Orders.SIZE - 1, US_ASCII) + "," + addedField.apply(id) + "}";
     if (!text.equals(expected) || !Arrays.equals(key, input.key(Position.of(id)))) {
       throw new IllegalStateException("order " + id + " has a wrong key or value");
     }

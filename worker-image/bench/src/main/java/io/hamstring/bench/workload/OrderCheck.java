@@ -23,7 +23,7 @@ public final class OrderCheck implements OutputCheck {
   @Override
   public void accept(byte[] key, byte[] value) {
     var text = new String(value, US_ASCII);
-    int id = Integer.parseInt(text.substring(Orders.START.length(), text.indexOf(',')));
+    int id = Orders.idOf(value);
     var expected =
         new String(Orders.order(id), 0, Orders.SIZE - 1, US_ASCII) + ",\"" + Orders.COUNT + "\":";
     if (!text.startsWith(expected) || !Arrays.equals(key, input.key(Input.Position.of(id)))) {

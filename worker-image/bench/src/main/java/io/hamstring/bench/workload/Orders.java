@@ -37,6 +37,12 @@ public final class Orders {
     return text.toString().getBytes(US_ASCII);
   }
 
+  /** The ID of an order, or of the output for it. */
+  public static int idOf(byte[] order) {
+    var text = new String(order, US_ASCII);
+    return Integer.parseInt(text.substring(START.length(), text.indexOf(',')));
+  }
+
   /** Parses an order, adds a count of {@link Work#increment} as a field, and writes it again. */
   public static byte[] withCount(byte[] order, byte[] count) {
     try {

@@ -1,0 +1,203 @@
+package io.hamstring.bench;
+
+import static io.hamstring.bench.SqlMain.print;
+import static io.hamstring.bench.candidate.LookupCandidates.HASH_MAP;
+import static io.hamstring.bench.candidate.LookupCandidates.TABLE;
+
+import io.hamstring.bench.RoundRunner.Entry;
+import io.hamstring.bench.candidate.Candidate;
+import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.candidate.LookupCandidates;
+import io.hamstring.bench.candidate.StreamsCandidate;
+import io.hamstring.bench.measure.LightLoadMeasurement;
+import io.hamstring.bench.measure.LightLoadMeasurement.LightLoad;
+import io.hamstring.bench.measure.TableLoadMeasurement;
+import io.hamstring.bench.measure.TableLoadMeasurement.Load;
+import io.hamstring.bench.measure.TableRaceMeasurement;
+import io.hamstring.bench.measure.Throughput;
+import io.hamstring.bench.measure.ThroughputMeasurement;
+import io.hamstring.bench.support.BenchBroker;
+import io.hamstring.bench.workload.Input;
+import io.hamstring.bench.workload.Merchants;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * The parts of the {@code lookup} workload. Each prints its runs and its results.
+ *
+ * @param rows the size of the table
+ */
+record LookupBenchmark(
+    BenchBroker broker, Path folder, ClientSettings clients, int rows, Schedule schedule) {
+
+  private static final Input ORDERS = Input.ofOrders(100_000);
+
+  /** More than any candidate has processed, so that the input is always long enough. */
+  private static final double MAX_ORDERS_PER_SECOND = 200_000;
+
+  private static final int LOAD_ROUNDS = 3;
+
+  void throughput() throws IOException {
+    var merchants = filledTable(rows);
+    var candidates = new LookupCandidates(merchants, clients);
+    var runner =
+        runner(
+            Throughput::recordsPerSecond,
+            (Throughput run) -> format("%,12.0f records/s", run.recordsPerSecond()));
+    try (var measurement =
+        new ThroughputMeasurement(
+            broker, folder, ORDERS, MAX_ORDERS_PER_SECOND, schedule.warmUp(), schedule.window())) {
+      Function<Candidate, Entry<Throughput>> entry =
+          one ->
+              new Entry<>(
+                  one.name(), time -> measurement.measure(one, merchants.newCheck(ORDERS), time));
+      var peers = candidates.streams().withEachSetting().stream().map(entry).toList();
+      var best =
+          new Rounds<>(runner.run(peers, schedule.forChoice(), " (choice)"), Throughput::candidate)
+              .best(StreamsCandidate.PREFIX, Throughput::recordsPerSecond)
+              .orElseThrow();
+      var peer = peers.stream().filter(one -> one.name().equals(best)).findFirst().orElseThrow();
+      var entries = List.of(peer, entry.apply(candidates.table()), entry.apply(candidates.hashMap()));
+      var rounds = new Rounds<>(runner.run(entries, schedule), Throughput::candidate);
+      for (var name : rounds.candidates()) {
+        print("%s: %,.0f records/s", name, rounds.median(name, Throughput::recordsPerSecond));
+      }
+      printRatio(best, rounds.ratio(TABLE, best, Throughput::recordsPerSecond), 1.0, true);
+      printRatio(HASH_MAP, rounds.ratio(TABLE, HASH_MAP, Throughput::recordsPerSecond), 0.9, true);
+    }
+  }
+
+  /** A table of one row shows the cost of a start that does not depend on the table. */
+  void load() throws IOException {
+    var measurement = new TableLoadMeasurement(broker, folder, ORDERS);
+    var runner =
+        runner(
+            run -> 1 / run.seconds(),
+            (Load run) -> format("%8.2f s, %7.1f MiB", run.seconds(), mebibytes(run)));
+    var turns =
+        new Schedule(
+            0,
+            WarmUp.Length.exactly(1),
+            Math.min(LOAD_ROUNDS, schedule.rounds()),
+            Duration.ZERO,
+            Duration.ZERO);
+    for (int size : List.of(10 * rows, rows, 1)) {
+      var merchants = filledTable(size);
+      var candidates = new LookupCandidates(merchants, clients);
+      var entries =
+          List.of(candidates.table(), candidates.streams()).stream()
+              .map(one -> new Entry<>(one.name(), time -> measurement.measure(one, merchants)))
+              .toList();
+      var rounds = new Rounds<>(runner.run(entries, turns), Load::candidate);
+      for (var name : rounds.candidates()) {
+        print(
+            "%s starts with %,d rows in %.2f s, and keeps %.1f MiB",
+            name,
+            size,
+            rounds.median(name, Load::seconds),
+            rounds.median(name, LookupBenchmark::mebibytes));
+      }
+    }
+  }
+
+  private static double mebibytes(Load run) {
+    return run.heapBytes() / (double) (1 << 20);
+  }
+
+  void latency() throws IOException {
+    var merchants = filledTable(rows);
+    var candidates = new LookupCandidates(merchants, clients);
+    var measurement = new LightLoadMeasurement(broker, folder, ORDERS, schedule.warmUp());
+    var runner =
+        runner(
+            run -> 1 / run.cores(),
+            (LightLoad run) -> format("%8.1f ms, %.3f cores", run.medianMillis(), run.cores()));
+    var entries =
+        List.of(candidates.table(), candidates.hashMap()).stream()
+            .map(
+                one ->
+                    new Entry<>(
+                        one.name(),
+                        time -> measurement.measure(one, merchants.newCheck(ORDERS), time)))
+            .toList();
+    var rounds = new Rounds<>(runner.run(entries, schedule), LightLoad::candidate);
+    for (var name : rounds.candidates()) {
+      print(
+          "%s at %d records/s: median latency %.1f ms, %.3f cores",
+          name,
+          LightLoadMeasurement.RATE,
+          rounds.median(name, LightLoad::medianMillis),
+          rounds.median(name, LightLoad::cores));
+    }
+    var ours = rounds.values(TABLE, LightLoad::medianMillis).toArray();
+    var theirs = rounds.values(HASH_MAP, LightLoad::medianMillis).toArray();
+    var added = Estimate.of(IntStream.range(0, ours.length).mapToDouble(i -> ours[i] - theirs[i]));
+    printResult(new Ratio("added latency in ms", added, HASH_MAP, new Ratio.Goal(20, false)));
+    printRatio(HASH_MAP + " (CPU)", rounds.ratio(TABLE, HASH_MAP, LightLoad::cores), 1.3, false);
+  }
+
+  /** Returns whether the lookup table has missed no row. */
+  boolean race(int writes) throws IOException {
+    boolean isComplete = true;
+    for (boolean isTransactional : List.of(false, true)) {
+      var merchants = emptyTable(writes);
+      var candidates = new LookupCandidates(merchants, clients);
+      var misses =
+          new TableRaceMeasurement(broker, folder, ORDERS, merchants, isTransactional)
+              .measure(List.of(candidates.table(), candidates.streams()));
+      print(
+          "misses among %,d new rows of a %s writer: %s %,d, %s %,d",
+          writes,
+          isTransactional ? "transactional" : "plain",
+          TABLE,
+          misses.get(0),
+          candidates.streams().name(),
+          misses.get(1));
+      isComplete &= misses.get(0) == 0;
+    }
+    return isComplete;
+  }
+
+  private Merchants filledTable(int size) {
+    var merchants = emptyTable(size);
+    broker.write(size, merchants::rowFor);
+    return merchants;
+  }
+
+  private Merchants emptyTable(int size) {
+    var topic = "merchants-" + broker.topics("merchants-").size();
+    broker.createTopic(topic, Input.PARTITIONS, Map.of("cleanup.policy", "compact"));
+    return new Merchants(topic, size);
+  }
+
+  private static <R> RoundRunner<R> runner(ToDoubleFunction<R> speed, Function<R, String> summary) {
+    return new RoundRunner<>("lookup", System.out, speed, summary);
+  }
+
+  private static void printRatio(String other, Estimate estimate, double bound, boolean isMinimum) {
+    printResult(new Ratio(TABLE + "/" + other, estimate, other, new Ratio.Goal(bound, isMinimum)));
+  }
+
+  private static void printResult(Ratio ratio) {
+    var estimate = ratio.estimate();
+    print(
+        "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
+        ratio.name(),
+        estimate.median(),
+        estimate.low(),
+        estimate.high(),
+        ratio.goal(),
+        ratio.verdict());
+  }
+
+  private static String format(String format, Object... values) {
+    return String.format(Locale.ROOT, format, values);
+  }
+}

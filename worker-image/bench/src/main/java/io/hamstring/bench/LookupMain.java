@@ -1,0 +1,93 @@
+package io.hamstring.bench;
+
+import io.hamstring.bench.candidate.ClientSettings;
+import io.hamstring.bench.support.BenchBroker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The command line of the {@link LookupBenchmark}. */
+@Command(
+    name = "lookup",
+    description =
+        "Compares a lookup table with a GlobalKTable of Kafka Streams and with a HashMap. Fails if"
+            + " an output is wrong, or if the lookup table misses a row.",
+    showDefaultValues = true,
+    mixinStandardHelpOptions = true)
+final class LookupMain implements Callable<Integer> {
+
+  /** Ten times as many rows must fit into a quarter of the heap that {@code run.sh} sets. */
+  private static final int MAX_ROWS = 100_000;
+
+  private static final Duration WINDOW = Duration.ofSeconds(2);
+  private static final Duration STEADY_STATE = Duration.ofSeconds(1);
+  private static final int MAX_PRELIMINARY_ROUNDS = 3;
+
+  private enum Part {
+    THROUGHPUT,
+    LOAD,
+    LATENCY,
+    RACE
+  }
+
+  @Option(names = "--parts", split = ",", description = "Parts to run: ${COMPLETION-CANDIDATES}.")
+  private List<Part> parts = List.of(Part.values());
+
+  @Option(names = "--rows", description = "Number of rows. LOAD also uses ten times as many.")
+  private int rows = MAX_ROWS;
+
+  @Option(names = "--writes", description = "Number of new rows per writer in RACE.")
+  private int writes = 10_000;
+
+  @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
+  private int rounds = 5;
+
+  @Spec private CommandSpec command;
+
+  @Override
+  public Integer call() throws IOException {
+    if (rows < 1 || rows > MAX_ROWS) {
+      throw new ParameterException(
+          command.commandLine(), "--rows must be between 1 and " + MAX_ROWS);
+    }
+    if (writes < 1 || rounds < 1) {
+      throw new ParameterException(command.commandLine(), "--writes and --rounds must be at least 1");
+    }
+    var folder = Files.createTempDirectory("hamstring-lookup");
+    try (var broker = BenchBroker.start(BenchmarkMain.brokerOptions(folder))) {
+      var clients =
+          ClientSettings.ofLibrary(
+              broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
+      return run(new LookupBenchmark(broker, folder, clients, rows, schedule())) ? 0 : 1;
+    } finally {
+      BenchmarkMain.deleteAll(folder);
+    }
+  }
+
+  /** A run of few rounds only shows that the benchmark works, so its warm-up is short too. */
+  private Schedule schedule() {
+    int preliminary = Math.min(MAX_PRELIMINARY_ROUNDS, rounds);
+    return new Schedule(
+        preliminary, WarmUp.Length.exactly(preliminary - 1), rounds, STEADY_STATE, WINDOW);
+  }
+
+  private boolean run(LookupBenchmark benchmark) throws IOException {
+    boolean hasPassed = true;
+    for (var part : parts) {
+      switch (part) {
+        case THROUGHPUT -> benchmark.throughput();
+        case LOAD -> benchmark.load();
+        case LATENCY -> benchmark.latency();
+        case RACE -> hasPassed &= benchmark.race(writes);
+      }
+    }
+    return hasPassed;
+  }
+}
