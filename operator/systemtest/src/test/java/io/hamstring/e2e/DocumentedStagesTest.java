@@ -91,6 +91,29 @@ class DocumentedStagesTest {
   }
 
   @Test
+  void paymentsGetTheCategoriesThatTheFeedingStageWrites() throws Exception {
+    var page = Files.readString(Path.of("../../operator/docs/lookup-tables.md"));
+    var recipe = page.substring(page.indexOf("## Feed a table"));
+    var feed = StageTestDriver.of((RecordProcessor) compileFirstExample(recipe, "FeedMerchants"));
+    var stage = StageTestDriver.of((RecordProcessor) compileFirstExample(page, "Categorize"));
+    var key = "{\"id\": \"m-1\"}";
+
+    var rows =
+        feed.process(
+                List.of(
+                    feed.record(key, "{\"after\": {\"category\": \"books\"}}"),
+                    feed.record(key, "{\"after\": null}"),
+                    feed.record(key, null)))
+            .outputs();
+    assertThat(rows).map(row -> row.text()).containsExactly("books", null, null);
+    stage.putRow("merchants", new String(rows.get(0).key(), StandardCharsets.UTF_8), rows.get(0).text());
+    var result = stage.process("m-1,20", "m-2,5");
+
+    assertThat(result.outputs()).map(output -> output.text()).containsExactly("m-1,20,books");
+    assertThat(result.rejectedRecords()).hasSize(1);
+  }
+
+  @Test
   void thePipelineThatMergesIsValid() throws Exception {
     var page = Files.readString(Path.of("../../operator/docs/state.md"));
     var head =

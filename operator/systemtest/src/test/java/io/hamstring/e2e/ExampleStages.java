@@ -1,5 +1,11 @@
 package io.hamstring.e2e;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.StringJoiner;
+import java.util.List;
+import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.stage.StatefulRecordProcessor;
@@ -13,7 +19,7 @@ import javax.tools.ToolProvider;
 final class ExampleStages {
 
   private static final String IMPORTS =
-      "import io.hamstring.stage.*; import java.nio.charset.*; import java.time.*; import java.util.*;\n";
+      "import io.hamstring.stage.*; import java.nio.charset.*; import java.time.*; import java.util.*; import com.fasterxml.jackson.databind.*;\n";
 
   private ExampleStages() {}
 
@@ -22,8 +28,12 @@ final class ExampleStages {
     var example = markdown.split("```java\n", 2)[1].split("```", 2)[0];
     var source = folder.resolve(className + ".java");
     Files.writeString(source, IMPORTS + example);
-    var api = StatefulRecordProcessor.class.getProtectionDomain().getCodeSource().getLocation();
-    String[] arguments = {"-proc:none", "-cp", Path.of(api.toURI()).toString(), source.toString()};
+    var libraries = new StringJoiner(File.pathSeparator);
+    for (var type : List.of(StatefulRecordProcessor.class, ObjectMapper.class, JsonParser.class, JsonProperty.class)) {
+      var location = type.getProtectionDomain().getCodeSource().getLocation();
+      libraries.add(Path.of(location.toURI()).toString());
+    }
+    String[] arguments = {"-proc:none", "-cp", libraries.toString(), source.toString()};
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
 
     URL[] classPath = {folder.toUri().toURL()};
