@@ -100,7 +100,9 @@ final class GeneratedCrd {
     }
     wholeNumbers(crd);
     schema.findParents("x-kubernetes-validations").forEach(GeneratedCrd::finishDuration);
-    schema.at("/properties/spec/properties/timeouts/x-kubernetes-validations").forEach(GeneratedCrd::finishDurationOrder);
+    schema
+        .at("/properties/spec/properties/timeouts/x-kubernetes-validations")
+        .forEach(GeneratedCrd::finishDurationOrder);
     return crd;
   }
 
@@ -205,7 +207,10 @@ final class GeneratedCrd {
     if (order.matches()) {
       ((ObjectNode) rule)
           .removeAll()
-          .put("message", "timeouts.%s must be shorter than timeouts.%s".formatted(order.group(1), order.group(2)))
+          .put(
+              "message",
+              "timeouts.%s must be shorter than timeouts.%s"
+                  .formatted(order.group(1), order.group(2)))
           .put(
               "messageExpression",
               "'timeouts.%1$s is ' + self.%1$s + ', but must be shorter than timeouts.%2$s, which is ' + self.%2$s + '; decrease %1$s or increase %2$s'"

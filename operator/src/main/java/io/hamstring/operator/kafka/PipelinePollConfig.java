@@ -60,7 +60,9 @@ public record PipelinePollConfig(
         pipeline.stages().stream()
             .map(stage -> stageOf(key, pipeline, stage, windowLength))
             .toList(),
-        pipeline.stages().stream().flatMap(stage -> stage.lookupTopics().stream()).collect(Collectors.toUnmodifiableSet()));
+        pipeline.stages().stream()
+            .flatMap(stage -> stage.lookupTopics().stream())
+            .collect(Collectors.toUnmodifiableSet()));
   }
 
   private static StagePollConfig stageOf(

@@ -24,9 +24,9 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
         topic,
         partitions,
         topic.growth() == RequiredTopic.Growth.FORBIDDEN_FOR_LOOKUP_TABLE
-        ? "a stage reads the topic as a lookup table, whose keys must not move to other partitions; keep the partition count"
-        : "other applications may use the topic; if it is safe for keys to move to other"
-            + " partitions, set spec.kafka.topics.growExisting to add them");
+            ? "a stage reads the topic as a lookup table, whose keys must not move to other partitions; keep the partition count"
+            : "other applications may use the topic; if it is safe for keys to move to other"
+                + " partitions, set spec.kafka.topics.growExisting to add them");
   }
 
   static TopicWarning readWithState(RequiredTopic topic, int partitions) {

@@ -135,9 +135,12 @@ final class ClusterPoll {
     var managed = pipelines.stream().flatMap(one -> one.managedTopics().stream()).toList();
     var groupIds = stages.stream().map(StagePollConfig::group).collect(Collectors.toSet());
     var topicNames =
-        Stream.of(managed.stream().map(RequiredTopic::name), changelogs.names(),
+        Stream.of(
+                managed.stream().map(RequiredTopic::name),
+                changelogs.names(),
                 stages.stream().flatMap(stage -> stage.topics().stream()),
-                pipelines.stream().flatMap(one -> one.lookupTopics().stream())).flatMap(names -> names)
+                pipelines.stream().flatMap(one -> one.lookupTopics().stream()))
+            .flatMap(names -> names)
             .collect(Collectors.toSet());
     staleGuard.reset();
     // All requests are sent before the first answer is awaited.

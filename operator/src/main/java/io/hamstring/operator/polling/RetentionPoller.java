@@ -103,7 +103,8 @@ final class RetentionPoller {
   }
 
   private void update(String topic, Config config) {
-    deletionLimits.compute(topic, (name, before) -> TopicConfigs.deletionLimit(config).orElse(null));
+    deletionLimits.compute(
+        topic, (name, before) -> TopicConfigs.deletionLimit(config).orElse(null));
     long millis = TopicConfigs.retentionMillis(config).orElse(TopicConfigs.UNLIMITED);
     if (millis == TopicConfigs.UNLIMITED) {
       retentions.remove(topic);

@@ -110,7 +110,12 @@ final class TopicChangeNotifier {
             + " worker that starts later would miss them; set cleanup.policy=compact with"
             + " kafka-configs.sh";
     return pipeline.lookupTopics().stream()
-        .flatMap(topic -> retentions.deletionLimitOf(topic).map(limit -> message.formatted(topic, limit)).stream())
+        .flatMap(
+            topic ->
+                retentions
+                    .deletionLimitOf(topic)
+                    .map(limit -> message.formatted(topic, limit))
+                    .stream())
         .map(text -> new Notification(pipeline.key(), "LookupTableNotCompacted", text));
   }
 

@@ -1,11 +1,11 @@
 package io.hamstring.operator.spec;
 
-import io.hamstring.contract.settings.LookupTableSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.KubernetesNames;
 import io.hamstring.contract.report.TrialPolicy;
+import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.contract.settings.WorkerSettings;
 import java.time.Duration;
 import java.util.Collections;

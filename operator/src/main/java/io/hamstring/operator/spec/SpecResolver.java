@@ -1,6 +1,5 @@
 package io.hamstring.operator.spec;
 
-import io.hamstring.contract.settings.LookupTableSettings;
 import static io.hamstring.contract.DurationFormat.parse;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -20,6 +19,7 @@ import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
+import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
@@ -263,7 +263,10 @@ public final class SpecResolver {
                 .withOldestFirst(Boolean.TRUE.equals(stage.oldestFirst))
                 .withStateMemory(StateMemoryResolver.resolve(stage))
                 .withFormats(config.formats())
-.withLookupTables(node.lookupTables().stream().map(table -> new LookupTableSettings(table.name, Node.topicOf(table))).toList()),
+                .withLookupTables(
+                    node.lookupTables().stream()
+                        .map(table -> new LookupTableSettings(table.name, Node.topicOf(table)))
+                        .toList()),
             kafka,
             timeouts,
             batch(node).forStage(node.name(), node.type(), graph.inputsOf(node)),

@@ -1,9 +1,9 @@
 package io.hamstring.operator.spec;
 
-import io.hamstring.api.v1alpha1.StageSpec.LookupTableSpec;
 import static java.util.Objects.requireNonNullElse;
 
 import io.hamstring.api.v1alpha1.StageSpec;
+import io.hamstring.api.v1alpha1.StageSpec.LookupTableSpec;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.MonitoringTopics;

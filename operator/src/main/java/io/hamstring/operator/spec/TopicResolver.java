@@ -47,14 +47,15 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
     return names.stream()
         .map(
             name ->
-                tables.contains(name) ? ofLookupTable(name) :
-                new RequiredTopic(
-                    name,
-                    partitions(name),
-                    spec.replicationFactor.shortValue(),
-                    config,
-                    growth(own.contains(name)),
-                    read.contains(name) ? upstreamOf(name, inputsByOutput) : List.of()))
+                tables.contains(name)
+                    ? ofLookupTable(name)
+                    : new RequiredTopic(
+                        name,
+                        partitions(name),
+                        spec.replicationFactor.shortValue(),
+                        config,
+                        growth(own.contains(name)),
+                        read.contains(name) ? upstreamOf(name, inputsByOutput) : List.of()))
         .toList();
   }
 

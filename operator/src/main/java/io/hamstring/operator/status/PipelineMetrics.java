@@ -1,6 +1,5 @@
 package io.hamstring.operator.status;
 
-import io.hamstring.operator.telemetry.StageLookupTables;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.fencing.AdminCallResult;
@@ -10,6 +9,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageLookupTables;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservation.StageLag;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -176,8 +176,11 @@ public final class PipelineMetrics implements MultiCollector {
         add(workers, labels.add("state", "ready"), stage.ready());
         telemetryStore
             .of(key.stage(stage.stage()))
-            .ifPresent(window -> { addState(stateUsage, stateWarnings, labels, window.latest());
- tables.addStage(labels, window.latest()); });
+            .ifPresent(
+                window -> {
+                  addState(stateUsage, stateWarnings, labels, window.latest());
+                  tables.addStage(labels, window.latest());
+                });
         telemetryStore
             .of(key.stage(stage.stage()))
             .map(window -> window.latest().lag())

@@ -1,17 +1,16 @@
 package io.hamstring.operator.status;
 
-import io.hamstring.operator.telemetry.StageLookupTables;
-import io.hamstring.contract.report.LookupReport;
-import io.hamstring.api.v1alpha1.StageStatus.LookupTableStatus;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus.PipelineStatusSummary;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.api.v1alpha1.StageStatus.LookupTableStatus;
 import io.hamstring.api.v1alpha1.StageStatus.RecoveryStatus;
 import io.hamstring.api.v1alpha1.StageStatus.ScalingStatus;
 import io.hamstring.api.v1alpha1.StageStatus.WorkerRoleStatus;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerRole;
@@ -23,6 +22,7 @@ import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.Runbook;
+import io.hamstring.operator.telemetry.StageLookupTables;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.StateWarnings;
@@ -258,12 +258,16 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
     if (WorkerStateMemory.isNearlyFullIn(latest)) {
       // The text omits the usage, because each changed warning is written immediately.
       var remedy = WorkerStateMemory.remedyFor(latest);
-      var memory = StageLookupTables.in(latest).areReported() ? "memory for lookup tables and state" : "state memory";
+      var memory =
+          StageLookupTables.in(latest).areReported()
+              ? "memory for lookup tables and state"
+              : "state memory";
       addWarning(
           status,
           Runbook.pointTo(
               "HamstringStateNearlyFull",
-              "a worker's %s is nearly full, and its partitions will be blocked at the limit; %s".formatted(memory, remedy)));
+              "a worker's %s is nearly full, and its partitions will be blocked at the limit; %s"
+                  .formatted(memory, remedy)));
     }
   }
 

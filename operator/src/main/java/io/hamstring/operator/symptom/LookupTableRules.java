@@ -115,6 +115,7 @@ record LookupTableRules(StageEvidence evidence) {
 
   private Stream<WorkerObservation> freshWorkers() {
     return evidence.latest().workers().stream()
-        .filter(worker -> worker.hasFreshReport(evidence.now(), evidence.thresholds().maxReportAge()));
+        .filter(
+            worker -> worker.hasFreshReport(evidence.now(), evidence.thresholds().maxReportAge()));
   }
 }

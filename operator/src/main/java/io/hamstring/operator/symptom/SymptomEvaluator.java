@@ -70,7 +70,9 @@ public final class SymptomEvaluator {
     var ends = new ProblemEnds(evidence);
     var conditions = new EnumMap<SymptomType, ObservedCondition>(SymptomType.class);
     var tables = new LookupTableRules(evidence);
-    RULES.forEach((type, rule) -> conditions.put(type, ends.decide(type, tables.over(type, rule.apply(evidence)))));
+    RULES.forEach(
+        (type, rule) ->
+            conditions.put(type, ends.decide(type, tables.over(type, rule.apply(evidence)))));
     return conditions;
   }
 

@@ -65,7 +65,8 @@ public record ObservationWindow(
             memory.needsChangelog(),
             MembershipHistory.of(memory),
             BacklogHistory.EMPTY,
-            TopicCreation.NONE, Optional.empty())
+            TopicCreation.NONE,
+            Optional.empty())
         .plus(span, observation);
   }
 
@@ -115,7 +116,10 @@ public record ObservationWindow(
         memberships.plus(earlier, completed, recent, span),
         backlog.plus(observation),
         topicCreation.plus(current),
- StageLookupTables.in(observation).currentWait().map(wait -> observation.at()).or(() -> lastTableWait));
+        StageLookupTables.in(observation)
+            .currentWait()
+            .map(wait -> observation.at())
+            .or(() -> lastTableWait));
   }
 
   /** A newer report of a recovery replaces the earlier one, because its cause may have changed. */
@@ -174,7 +178,8 @@ public record ObservationWindow(
         needsChangelog,
         memberships,
         keepsBacklog ? backlog : BacklogHistory.EMPTY,
-        topicCreation, lastTableWait);
+        topicCreation,
+        lastTableWait);
   }
 
   /** Whether a poll within this time before the latest one has shown a wait for a lookup table. */

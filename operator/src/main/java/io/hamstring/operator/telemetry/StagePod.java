@@ -1,7 +1,7 @@
 package io.hamstring.operator.telemetry;
 
-import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.FailedRecord;
+import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Instant;
 import java.util.Optional;

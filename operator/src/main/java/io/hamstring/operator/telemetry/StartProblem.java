@@ -1,9 +1,9 @@
 package io.hamstring.operator.telemetry;
 
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.LookupReport;
-import java.util.Optional;
+import io.hamstring.contract.report.WaitCause;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Why a pod does not run, or why Kubernetes cannot create it.
@@ -49,7 +49,10 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
 
   /** Whether the pod only waits for a node, for room, for its image or for a lookup table. */
   public boolean isOnlyWaiting() {
-    return kind == Kind.SLOW || kind == Kind.NO_NODE || kind == Kind.NO_ROOM || kind == Kind.TABLE_LOADING;
+    return kind == Kind.SLOW
+        || kind == Kind.NO_NODE
+        || kind == Kind.NO_ROOM
+        || kind == Kind.TABLE_LOADING;
   }
 
   /** The kinds differ in what may end the problem. */

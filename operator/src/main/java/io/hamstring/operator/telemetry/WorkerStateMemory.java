@@ -46,16 +46,18 @@ public record WorkerStateMemory(
   /** Whether any worker has reached the warning threshold, with its state or its lookup tables. */
   public static boolean isNearlyFullIn(StageObservation stage) {
     return in(stage).flatMap(worker -> worker.usage.stream()).anyMatch(StateUsage::nearlyFull)
- || StageLookupTables.in(stage).areNearlyFull();
+        || StageLookupTables.in(stage).areNearlyFull();
   }
 
   /**
-   * Recommends a memory limit that fits the state and lookup tables of the fullest worker, and is at least twice that
-   * worker's limit. During a rollout, the spec and other workers can have a higher limit already.
+   * Recommends a memory limit that fits the state and lookup tables of the fullest worker, and is
+   * at least twice that worker's limit. During a rollout, the spec and other workers can have a
+   * higher limit already.
    */
   public static String remedyFor(StageObservation stage) {
     long mebibytes =
-        stage.workers().stream().flatMap(worker -> withTables(worker).stream())
+        stage.workers().stream()
+            .flatMap(worker -> withTables(worker).stream())
             .max(Comparator.comparingDouble(WorkerStateMemory::requiredRatio))
             .map(WorkerStateMemory::suggestedMebibytes)
             .orElse(0L);

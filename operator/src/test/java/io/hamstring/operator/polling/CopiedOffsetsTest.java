@@ -55,7 +55,11 @@ class CopiedOffsetsTest implements PollListener {
       second += 5;
       store.record(STAGE, SPAN, kafka.polledAt(second).build());
       notifier.warn(
-          PIPELINES, List.of(), new ChangelogProvisioner(PIPELINES, store), new RetentionPoller(), ClusterPoll.Scope.ALL);
+          PIPELINES,
+          List.of(),
+          new ChangelogProvisioner(PIPELINES, store),
+          new RetentionPoller(),
+          ClusterPoll.Scope.ALL);
     }
   }
 

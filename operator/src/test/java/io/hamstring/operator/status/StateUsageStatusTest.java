@@ -1,7 +1,5 @@
 package io.hamstring.operator.status;
 
-import io.hamstring.contract.report.LookupReport.Table;
-import io.hamstring.operator.telemetry.TableWorkers;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
 import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.contract.report.LookupReport.Table;
 import io.hamstring.contract.report.StateUsage;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
@@ -24,6 +23,7 @@ import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.StatefulWorkers;
+import io.hamstring.operator.telemetry.TableWorkers;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.WorkerStateMemory;
 import io.micrometer.prometheusmetrics.PrometheusConfig;

@@ -40,6 +40,7 @@ class DiagnosticSymptomsTest {
         "DEAD_LETTERS_REFUSED",
         "DEAD_LETTERS_WITHOUT_BODY",
         "LONG_CALL",
+        "LOOKUP_TABLE",
         "NO_BROKER_ANSWERS",
         "TRANSACTION_NOT_ENDED",
         "TRANSACTION_REFUSED"
@@ -71,7 +72,8 @@ class DiagnosticSymptomsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  // LookupTableSymptomsTest covers these, because a report also has them per table.
+  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "TABLE_.*")
   void waitingPartitionIsNotBlamedOnItsRecord(WaitCause cause) {
     assertThat(alertsOf(ObservedStage.caughtUp(0, Report.of("w-0", 1).blocked(0, cause, DETAIL))))
         .singleElement()

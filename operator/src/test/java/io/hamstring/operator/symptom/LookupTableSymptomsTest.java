@@ -72,7 +72,12 @@ class LookupTableSymptomsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"TABLE_MISSING, 0", "TABLE_FORBIDDEN, 0", "TABLE_TOO_LARGE, 0", "TABLE_UNAVAILABLE, 1"})
+  @CsvSource({
+    "TABLE_MISSING, 0",
+    "TABLE_FORBIDDEN, 0",
+    "TABLE_TOO_LARGE, 0",
+    "TABLE_UNAVAILABLE, 1"
+  })
   void whatFailsACanaryIsLeftToItsRolloutWhileOldWorkersContinue(WaitCause cause, int problems) {
     var canary = TableWorkers.waiting(Report.of("new", 1).onTrial(), cause, DETAIL);
 

@@ -1,6 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.operator.telemetry.TableWorkers;
 import static io.hamstring.operator.symptom.ObservedStage.caughtUp;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 
@@ -36,6 +35,7 @@ import io.hamstring.operator.telemetry.StageTransactions;
 import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
 import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
+import io.hamstring.operator.telemetry.TableWorkers;
 import io.hamstring.operator.telemetry.TopicProblem;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,7 +178,8 @@ final class ProblemExamples {
       watch(
           new ObservedStage(),
           60,
-          at -> StageObservations.at(at).partition(0, 5, 90).worker(blocked.at(T0.plusSeconds(at))));
+          at ->
+              StageObservations.at(at).partition(0, 5, 90).worker(blocked.at(T0.plusSeconds(at))));
     }
   }
 

@@ -106,7 +106,8 @@ class DocumentedStagesTest {
                     feed.record(key, null)))
             .outputs();
     assertThat(rows).map(row -> row.text()).containsExactly("books", null, null);
-    stage.putRow("merchants", new String(rows.get(0).key(), StandardCharsets.UTF_8), rows.get(0).text());
+    stage.putRow(
+        "merchants", new String(rows.get(0).key(), StandardCharsets.UTF_8), rows.get(0).text());
     var result = stage.process("m-1,20", "m-2,5");
 
     assertThat(result.outputs()).map(output -> output.text()).containsExactly("m-1,20,books");

@@ -1,18 +1,18 @@
 package io.hamstring.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.StringJoiner;
-import java.util.List;
-import java.io.File;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.hamstring.stage.StatefulRecordProcessor;
+import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.StringJoiner;
 import javax.tools.ToolProvider;
 
 /** Compiles the Java stages that the manual prints. */
@@ -29,7 +29,12 @@ final class ExampleStages {
     var source = folder.resolve(className + ".java");
     Files.writeString(source, IMPORTS + example);
     var libraries = new StringJoiner(File.pathSeparator);
-    for (var type : List.of(StatefulRecordProcessor.class, ObjectMapper.class, JsonParser.class, JsonProperty.class)) {
+    for (var type :
+        List.of(
+            StatefulRecordProcessor.class,
+            ObjectMapper.class,
+            JsonParser.class,
+            JsonProperty.class)) {
       var location = type.getProtectionDomain().getCodeSource().getLocation();
       libraries.add(Path.of(location.toURI()).toString());
     }

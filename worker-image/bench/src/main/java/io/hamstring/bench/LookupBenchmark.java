@@ -64,7 +64,8 @@ record LookupBenchmark(
               .best(StreamsCandidate.PREFIX, Throughput::recordsPerSecond)
               .orElseThrow();
       var peer = peers.stream().filter(one -> one.name().equals(best)).findFirst().orElseThrow();
-      var entries = List.of(peer, entry.apply(candidates.table()), entry.apply(candidates.hashMap()));
+      var entries =
+          List.of(peer, entry.apply(candidates.table()), entry.apply(candidates.hashMap()));
       var rounds = new Rounds<>(runner.run(entries, schedule), Throughput::candidate);
       for (var name : rounds.candidates()) {
         print("%s: %,.0f records/s", name, rounds.median(name, Throughput::recordsPerSecond));

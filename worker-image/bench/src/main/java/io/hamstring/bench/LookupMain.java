@@ -58,7 +58,8 @@ final class LookupMain implements Callable<Integer> {
           command.commandLine(), "--rows must be between 1 and " + MAX_ROWS);
     }
     if (writes < 1 || rounds < 1) {
-      throw new ParameterException(command.commandLine(), "--writes and --rounds must be at least 1");
+      throw new ParameterException(
+          command.commandLine(), "--writes and --rounds must be at least 1");
     }
     var folder = Files.createTempDirectory("hamstring-lookup");
     try (var broker = BenchBroker.start(BenchmarkMain.brokerOptions(folder))) {

@@ -208,7 +208,12 @@ public final class LocalRunMain implements Callable<Integer> {
 
   /** Starts a broker if {@code userKafka} is null. */
   private ExitStatus run(
-      Path folder, PipelineFile file, RunInput input, TableInput tables, UserKafka userKafka, RegistryRecords registry)
+      Path folder,
+      PipelineFile file,
+      RunInput input,
+      TableInput tables,
+      UserKafka userKafka,
+      RegistryRecords registry)
       throws RunFailedException, InterruptedException, IOException {
     progressDisplay.print(
         "starting    %sa Kubernetes API server and the operator …"
@@ -252,7 +257,11 @@ public final class LocalRunMain implements Callable<Integer> {
           out.println("clickhouse  " + sink.url() + ", database " + PipelineFile.DATABASE);
         }
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
-        tables.write(run.asOperator(), run.asWorker(), userKafka == null || file.resolve().createTopics(), progressDisplay::print);
+        tables.write(
+            run.asOperator(),
+            run.asWorker(),
+            userKafka == null || file.resolve().createTopics(),
+            progressDisplay::print);
         run.create(entries);
         report = feedAndAudit(cluster, run, input, sink, registry);
         warnings = run.warnings();

@@ -5,7 +5,6 @@ import io.hamstring.cli.traffic.LogFile;
 import io.hamstring.cli.watch.KafkaConnection;
 import io.hamstring.cli.watch.PipelineSettings;
 import io.hamstring.contract.settings.LookupTableSettings;
-import io.hamstring.operator.spec.Pipeline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,8 +38,7 @@ final class TableInput {
    * @param files each has the name or the topic of a table
    * @throws IOException if a table is ambiguous or written by a stage, or a file is invalid
    */
-  TableInput(List<InputFile> files, PipelineFile pipelineFile)
-      throws IOException {
+  TableInput(List<InputFile> files, PipelineFile pipelineFile) throws IOException {
     settings = PipelineSettings.of(pipelineFile.resolve());
     for (var file : files) {
       var topic = topicOf(file.topic());
@@ -122,7 +120,11 @@ final class TableInput {
    *
    * @param out receives a line for each file
    */
-  void write(KafkaConnection asOperator, KafkaConnection asWorker, boolean createsTopics, Consumer<String> out)
+  void write(
+      KafkaConnection asOperator,
+      KafkaConnection asWorker,
+      boolean createsTopics,
+      Consumer<String> out)
       throws IOException, InterruptedException {
     for (var table : filesByTopic.entrySet()) {
       if (createsTopics) {
@@ -137,7 +139,8 @@ final class TableInput {
                 "cannot write %s to the topic %s: %s"
                     .formatted(path, table.getKey(), feed.failure().get().getMessage()));
           }
-          out.accept("table       wrote %d records to %s".formatted(feed.acknowledged(), table.getKey()));
+          out.accept(
+              "table       wrote %d records to %s".formatted(feed.acknowledged(), table.getKey()));
         }
       }
     }

@@ -41,7 +41,10 @@ record KafkaUsage(
     for (var topic : externalTables()) {
       lines.add(
           "topic       %s: read as a lookup table%s; %s"
-              .formatted(topic, fedTopics.contains(topic) ? " and written by --input" : "", describeTable(topic)));
+              .formatted(
+                  topic,
+                  fedTopics.contains(topic) ? " and written by --input" : "",
+                  describeTable(topic)));
     }
     for (var stage : pipeline.stages()) {
       for (var input : stage.inputTopics()) {

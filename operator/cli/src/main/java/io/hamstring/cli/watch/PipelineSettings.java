@@ -1,10 +1,10 @@
 package io.hamstring.cli.watch;
 
-import io.hamstring.contract.settings.LookupTableSettings;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
+import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.contract.settings.WorkerConfigFormat;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.Output;

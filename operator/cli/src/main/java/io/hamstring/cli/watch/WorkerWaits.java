@@ -166,11 +166,16 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
             .at("/extensions/lookup/tables")
             .valueStream()
             .filter(table -> table.path("loaded").asBoolean() && table.path("rows").asLong() == 0)
-            .map(table -> "lookup table %s is empty, so no lookup finds a row".formatted(table.path("name").asText()));
-    return Stream.concat(Stream.concat(
-            diagnostics.at("/state/warnings").valueStream().map(one -> one.path("detail")),
-            diagnostics.path("warnings").valueStream())
-        .map(JsonNode::asText), emptyTables);
+            .map(
+                table ->
+                    "lookup table %s is empty, so no lookup finds a row"
+                        .formatted(table.path("name").asText()));
+    return Stream.concat(
+        Stream.concat(
+                diagnostics.at("/state/warnings").valueStream().map(one -> one.path("detail")),
+                diagnostics.path("warnings").valueStream())
+            .map(JsonNode::asText),
+        emptyTables);
   }
 
   private static String describe(Pod pod, JsonNode partition) {

@@ -90,7 +90,8 @@ class LookupTableRunTest {
   @Tag("slow")
   void theTableIsWrittenFirstAndIsNotCountedAsInput() throws IOException {
     var pipeline = write("pipeline.yaml", PIPELINE);
-    var payments = records("payments", 100, id -> "card-" + id % CARDS, LookupTableRunTest::payment);
+    var payments =
+        records("payments", 100, id -> "card-" + id % CARDS, LookupTableRunTest::payment);
 
     var run =
         FinishedRun.of(pipeline, "--input=" + payments, merchants(), "--input-format=records");
@@ -122,7 +123,8 @@ class LookupTableRunTest {
 
   @Test
   void aTableThatAStageWritesTakesNoFile() throws IOException {
-    var fed = PIPELINE.replace("[payments]}", "[payments]}\n      outputs: {topics: [shop.merchants]}");
+    var fed =
+        PIPELINE.replace("[payments]}", "[payments]}\n      outputs: {topics: [shop.merchants]}");
 
     var run = FinishedRun.of(write("pipeline.yaml", fed), merchants());
 

@@ -70,7 +70,8 @@ class StatusScreenTest {
 
   @Test
   void lookupTablesShowTheirRowsAndBytes() {
-    var stages = "[{name: a, lookupTables: [{name: merchants, rows: 2000, bytes: 280000}]}, {name: b}]";
+    var stages =
+        "[{name: a, lookupTables: [{name: merchants, rows: 2000, bytes: 280000}]}, {name: b}]";
 
     assertThat(screen(HEAD + "status: {stages: " + stages + "}"))
         .contains(

@@ -130,7 +130,8 @@ class KafkaUsageTest {
   void aMissingLookupTableIsRefusedAlthoughTopicsAreCreated() throws IOException {
     spec =
         spec.replace(
-            "type: alerter", "type: custom, processor: {className: a.B}, lookupTables: [{name: t}]");
+            "type: alerter",
+            "type: custom, processor: {className: a.B}, lookupTables: [{name: t}]");
 
     assertThat(usage(UNUSED).lines())
         .contains("topic       t: read as a lookup table; does not exist");

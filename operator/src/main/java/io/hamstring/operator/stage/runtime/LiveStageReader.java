@@ -145,7 +145,8 @@ public record LiveStageReader(
               var failed = report.map(fresh -> worker.extensions().failedRecord());
               var hasAnswered = report.isPresent() && worker.hasNewReport();
               var tables = report.map(fresh -> worker.extensions().lookup());
-              return new StagePod.Poll(worker.ready(), report, withLag, failed, hasAnswered, tables);
+              return new StagePod.Poll(
+                  worker.ready(), report, withLag, failed, hasAnswered, tables);
             });
   }
 

@@ -1,10 +1,10 @@
 package io.hamstring.e2e.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import static io.hamstring.e2e.cluster.Waits.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,12 @@ class LookupTablesTest {
   @Test
   void noRecordMissesItsRowThroughAFailoverAndRollouts() {
     var pipeline = CLUSTER.create(manifest("rows-table", 100));
-    within(60, () -> assertThat(pipeline.stages().get(1).warnings).isNotNull().anyMatch(one -> one.contains("rows is empty")));
+    within(
+        60,
+        () ->
+            assertThat(pipeline.stages().get(1).warnings)
+                .isNotNull()
+                .anyMatch(one -> one.contains("rows is empty")));
     pipeline.traffic().start();
     pipeline.traffic().awaitResultsOfNext(50, 120);
     int began = pipeline.traffic().mark();
@@ -61,10 +66,14 @@ class LookupTablesTest {
   }
 
   private static void killTheOwner(TestPipeline pipeline) {
-    var owner = workers(pipeline).stream().filter(LookupTablesTest::hasPartition).findAny().orElseThrow();
+    var owner =
+        workers(pipeline).stream().filter(LookupTablesTest::hasPartition).findAny().orElseThrow();
     owner.signal("KILL");
     pipeline.traffic().awaitResultsOfNext(30, LONGEST_WAIT);
-    within(120, () -> assertThat(CLUSTER.kubernetes().pod(owner.name())).matches(pod -> pod.isBackAfter(1)));
+    within(
+        120,
+        () ->
+            assertThat(CLUSTER.kubernetes().pod(owner.name())).matches(pod -> pod.isBackAfter(1)));
   }
 
   private static boolean hasPartition(TestPod worker) {
@@ -78,10 +87,13 @@ class LookupTablesTest {
     pipeline.apply(manifest("rows-typo", 100));
 
     pipeline.awaitReason("Stalled", "RolloutFailed", 120);
-    assertThat(pipeline.condition("Stalled").message).contains("rows-typo", "the old workers continue");
+    assertThat(pipeline.condition("Stalled").message)
+        .contains("rows-typo", "the old workers continue");
     pipeline.assertReason("TopicMissing", "TopicsExist");
     pipeline.assertStillRuns(old);
-    assertThat(workers(pipeline)).filteredOn(pod -> !old.contains(pod.name())).isNotEmpty()
+    assertThat(workers(pipeline))
+        .filteredOn(pod -> !old.contains(pod.name()))
+        .isNotEmpty()
         .allMatch(canary -> canary.restarts() == 0 && !canary.isReady());
   }
 
@@ -91,7 +103,8 @@ class LookupTablesTest {
     pipeline.apply(manifest("rows-table", 40));
 
     pipeline.awaitSettled(240);
-    within(60, () -> assertThat(namesOfWorkers(pipeline)).hasSize(2).doesNotContainAnyElementsOf(old));
+    within(
+        60, () -> assertThat(namesOfWorkers(pipeline)).hasSize(2).doesNotContainAnyElementsOf(old));
     pipeline.traffic().awaitResultsOfNext(30, LONGEST_WAIT);
   }
 

@@ -27,7 +27,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
 
   private static final List<Class<?>> STAGES =
-      List.of(CountingStage.class, FaultyStage.class, RowCheckStage.class, SequenceStage.class, TroubledStage.class);
+      List.of(
+          CountingStage.class,
+          FaultyStage.class,
+          RowCheckStage.class,
+          SequenceStage.class,
+          TroubledStage.class);
 
   /** Workers that all start at once would exceed their startup probes. */
   private final Semaphore starts = new Semaphore(2, true);

@@ -1,11 +1,11 @@
 package io.hamstring.bench.workload;
 
-import java.util.function.IntFunction;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.hamstring.bench.workload.Input.Position;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 
 /** Checks that each committed order is written exactly once, with one field added. */
 public final class EnrichmentCheck implements OutputCheck {
@@ -29,7 +29,11 @@ public final class EnrichmentCheck implements OutputCheck {
   public void accept(byte[] key, byte[] value) {
     var text = new String(value, US_ASCII);
     int id = Orders.idOf(value);
-    var expected = new String(Orders.order(id), 0, Orders.SIZE - 1, US_ASCII) + "," + addedField.apply(id) + "}";
+    var expected =
+        new String(Orders.order(id), 0, Orders.SIZE - 1, US_ASCII)
+            + ","
+            + addedField.apply(id)
+            + "}";
     if (!text.equals(expected) || !Arrays.equals(key, input.key(Position.of(id)))) {
       throw new IllegalStateException("order " + id + " has a wrong key or value");
     }
