@@ -62,7 +62,8 @@ final class HistoryUpdate {
   private static RolloutHistory withRecordFailures(PlanningContext context) {
     var history = context.history();
     var trial = history.trial();
-    return history.in(history.state(), trial.with(trial.recordFailures().update(context)));
+    var failures = trial.recordFailures().update(context);
+    return history.in(history.state(), trial.with(trial.rolledBackAt(), failures));
   }
 
   private static RolloutHistory withProof(PlanningContext context) {
@@ -87,9 +88,8 @@ final class HistoryUpdate {
 
   private static RolloutHistory withUsualWork(RolloutHistory history, LiveStage live) {
     var proven = new WorkerEvidence(live, history.proven());
-    return history
-        .withTolerance(proven.failureRateAfter(history.tolerance()))
-        .withOutputs(proven.outputsAfter(history.outputs()));
+    return history.withUsualWork(
+        proven.failureRateAfter(history.tolerance()), proven.outputsAfter(history.outputs()));
   }
 
   private static RolloutHistory withTrial(PlanningContext context) {

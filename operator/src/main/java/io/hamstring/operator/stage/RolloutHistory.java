@@ -100,7 +100,7 @@ public record RolloutHistory(
           failures);
     }
 
-    Trial rolledBack(Instant now) {
+    Trial with(Instant rollback, RecordFailures failures) {
       return new Trial(
           version,
           hasStarted,
@@ -108,20 +108,7 @@ public record RolloutHistory(
           isOutdated,
           baseline,
           brokenSince,
-          now,
-          isSpecUnchanged,
-          recordFailures);
-    }
-
-    Trial with(RecordFailures failures) {
-      return new Trial(
-          version,
-          hasStarted,
-          hasWrittenState,
-          isOutdated,
-          baseline,
-          brokenSince,
-          rolledBackAt,
+          rollback,
           isSpecUnchanged,
           failures);
     }
@@ -212,59 +199,28 @@ public record RolloutHistory(
 
   /** The same in another state; {@code nextTrial} may be null. */
   public RolloutHistory in(VersionState next, Trial nextTrial) {
-    return new RolloutHistory(
-        next,
-        proven,
-        nextTrial,
-        failures,
-        room,
-        predecessor,
-        tolerance,
-        outputs,
-        previous,
-        failedSpec);
+    return with(next, nextTrial, failures, room);
   }
 
   /** The same with another rollout that stops an old worker first, or with none. */
   public RolloutHistory with(Room other) {
-    return new RolloutHistory(
-        state,
-        proven,
-        trial,
-        failures,
-        other,
-        predecessor,
-        tolerance,
-        outputs,
-        previous,
-        failedSpec);
+    return with(state, trial, failures, other);
   }
 
   RolloutHistory with(Failure failure) {
     var all =
         Stream.concat(Stream.of(failure), withoutFailureOf(failure.version()).failures.stream());
+    return with(state, trial, all.limit(MAX_FAILURES).toList(), room);
+  }
+
+  private RolloutHistory with(VersionState next, Trial tried, List<Failure> failed, Room made) {
     return new RolloutHistory(
-        state,
-        proven,
-        trial,
-        all.limit(MAX_FAILURES).toList(),
-        room,
-        predecessor,
-        tolerance,
-        outputs,
-        previous,
-        failedSpec);
+        next, proven, tried, failed, made, predecessor, tolerance, outputs, previous, failedSpec);
   }
 
   RolloutHistory withoutFailureOf(String version) {
     var others = failures.stream().filter(one -> !one.version().equals(version)).toList();
-    return new RolloutHistory(
-        state, proven, trial, others, room, predecessor, tolerance, outputs, previous, failedSpec);
-  }
-
-  RolloutHistory withTolerance(Tolerance other) {
-    return new RolloutHistory(
-        state, proven, trial, failures, room, predecessor, other, outputs, previous, failedSpec);
+    return with(state, trial, others, room);
   }
 
   RolloutHistory withFailedSpec(FailedSpec other) {
@@ -272,9 +228,9 @@ public record RolloutHistory(
         state, proven, trial, failures, room, predecessor, tolerance, outputs, previous, other);
   }
 
-  RolloutHistory withOutputs(OutputHistory other) {
+  RolloutHistory withUsualWork(Tolerance rate, OutputHistory other) {
     return new RolloutHistory(
-        state, proven, trial, failures, room, predecessor, tolerance, other, previous, failedSpec);
+        state, proven, trial, failures, room, predecessor, rate, other, previous, failedSpec);
   }
 
   /**

@@ -88,7 +88,7 @@ final class VersionTransitions {
               case FIRST, PROVEN -> null;
               case QUEUED -> nextTrial(context);
               case ON_TRIAL, FAILED -> trial;
-              case ROLLED_BACK -> trial.rolledBack(context.now());
+              case ROLLED_BACK -> trial.with(context.now(), trial.recordFailures());
             });
   }
 }
