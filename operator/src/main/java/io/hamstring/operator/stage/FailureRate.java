@@ -14,6 +14,8 @@ final class FailureRate {
 
   private static final long RAREST = 100_000_000;
 
+  private static final double STEP = Math.sqrt(10);
+
   /**
    * How many good records in a row show that no record is bad. If a rate is known, this number is
    * multiplied by it.
@@ -22,10 +24,21 @@ final class FailureRate {
 
   private FailureRate() {}
 
-  /** The number of records for each one that was discarded is rounded down to a power of ten. */
-  static Measured of(long records, long discards) {
-    long exact = Math.max(1, records / discards);
-    return new Measured(Math.min(RAREST, (long) Math.pow(10, Math.floor(Math.log10(exact)))));
+  /**
+   * The number of records per discard, rounded down to half a decade: 10, 32, 100, 316 and so on. A
+   * known rate stays until the counts differ from it by clearly more than chance, because each
+   * change rewrites the ConfigMap.
+   */
+  static Tolerance of(Tolerance known, long records, long discards) {
+    if (known instanceof Measured rate) {
+      double most = (double) records / rate.recordsPerFailure();
+      double margin = Math.min(discards, discards / 5.0 + 2 * Math.sqrt(discards));
+      if (discards - margin <= most && discards + margin >= most / STEP) {
+        return known;
+      }
+    }
+    double steps = Math.floor(2 * Math.log10(Math.max(1, records / discards)));
+    return new Measured(Math.min(RAREST, Math.round(Math.pow(STEP, steps))));
   }
 
   /**
@@ -37,24 +50,12 @@ final class FailureRate {
    */
   static Tolerance next(Tolerance known, long records, long discards, LiveStage.Kafka lately) {
     var rate = known;
-    if (discards > 0
-        && (known instanceof Unknown
-            || lately.givenUp() > 0 && !isNear(known, records / discards))) {
-      rate = of(Math.max(records, MOST_FREQUENT * discards), discards);
+    if (discards > 0 && (known instanceof Unknown || lately.givenUp() > 0)) {
+      rate = of(known, Math.max(records, MOST_FREQUENT * discards), discards);
     }
     long goodInARow = discards == 0 ? records : Math.min(records, lately.recordsIn());
     long required =
         EVIDENCE_FOR_NONE * (rate instanceof Measured one ? one.recordsPerFailure() : 1);
     return lately.givenUp() == 0 && goodInARow >= required ? new None() : rate;
-  }
-
-  /**
-   * Whether a measured rate is close enough to the stored one to keep that. Otherwise a rate near a
-   * power of ten would change the ConfigMap with each poll.
-   */
-  private static boolean isNear(Tolerance known, long exact) {
-    return known instanceof Measured rounded
-        && exact >= rounded.recordsPerFailure() / 2
-        && exact < rounded.recordsPerFailure() * 20;
   }
 }

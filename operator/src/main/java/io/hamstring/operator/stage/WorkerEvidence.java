@@ -228,7 +228,7 @@ record WorkerEvidence(LiveStage live, String version) {
             .map(Duration::ofSeconds);
     return new Baseline(
         blocked,
-        recentFailureRate().orElse(before.tolerance()),
+        recentFailureRate(before.tolerance()),
         Stream.concat(Stream.of(before.batchTime()), batchTime)
             .max(Duration::compareTo)
             .orElseThrow());
@@ -260,10 +260,11 @@ record WorkerEvidence(LiveStage live, String version) {
     }
   }
 
-  private Optional<Tolerance> recentFailureRate() {
+  private Tolerance recentFailureRate(Tolerance known) {
     return live.kafka()
         .filter(kafka -> kafka.givenUp() > 0 && reports().findAny().isPresent())
-        .map(kafka -> FailureRate.of(kafka.recordsIn(), kafka.givenUp()));
+        .map(kafka -> FailureRate.of(known, kafka.recordsIn(), kafka.givenUp()))
+        .orElse(known);
   }
 
   /** The {@link FailureRate} to remember. A worker on trial cannot show it. */

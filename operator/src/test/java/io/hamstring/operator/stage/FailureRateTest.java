@@ -20,7 +20,7 @@ class FailureRateTest {
           only good records,                 unknown, 100,     0,        0,      0,        0
           records of a version on trial,     unknown, 0,       0,        5000,   0,        unknown
           idle workers of a new operator,    unknown, 9000,    3,        0,      0,        1000
-          the first bad record,              0,       500,     1,        20,     1,        100
+          the first bad record,              0,       500,     1,        20,     1,        316
           the last records before a pause,   100,     9000,    90,       150,    0,        100
           sleep,                             100,     0,       0,        0,      0,        100
           sleep after only good records,     0,       0,       0,        0,      0,        0
@@ -29,8 +29,10 @@ class FailureRateTest {
           many good records after the burst, 100,     50000,   8000,     10000,  0,        0
           a pause after those good records,  0,       50000,   8000,     0,      0,        0
           just below a power of ten,         1000,    9990,    10,       999,    1,        1000
-          just above a power of ten,         100,     10010,   10,       1001,   1,        100
-          far fewer bad records,             100,     50000,   10,       5000,   1,        1000
+          just above the next step,          100,     3170,    10,       317,    1,        100
+          one bad record more than expected, 10000,   10000,   2,        10000,  2,        10000
+          twice as many bad records,         1000,    100000,  200,      5000,   10,       316
+          far fewer bad records,             100,     50000,   10,       5000,   1,        3162
           """)
   void onlyRecordsChangeWhatIsRemembered(
       String situation,

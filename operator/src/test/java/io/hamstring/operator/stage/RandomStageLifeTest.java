@@ -240,12 +240,8 @@ class RandomStageLifeTest {
       return values.get(random.nextInt(values.size()));
     }
 
-    /** A version without outputs gets no tolerance, so it cannot pass among bad records. */
     private Behaviour anyBehaviour() {
-      var behaviour = any(List.of(Behaviour.values()));
-      return behaviour == Behaviour.FILTERING && stage.input.badRecords.keepArriving()
-          ? Behaviour.GOOD
-          : behaviour;
+      return any(List.of(Behaviour.values()));
     }
 
     private void apply(Event event) {

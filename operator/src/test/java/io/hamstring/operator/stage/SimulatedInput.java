@@ -1,5 +1,6 @@
 package io.hamstring.operator.stage;
 
+import io.hamstring.kafka.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -62,14 +63,20 @@ final class SimulatedInput {
       return committed < end;
     }
 
+    boolean hasNextAnOutput() {
+      return (committed * logs.size() + partition.number()) % recordsPerOutput == 0;
+    }
+
     boolean isNextBad() {
       int oneIn = badRecords.oneIn;
       return bad.contains(committed)
+          || random != null && random.isBad(partition.number(), committed)
           || oneIn > 0 && (committed + partition.number() * oneIn / PARTITIONS) % oneIn == 50;
     }
 
     boolean isNextRefund() {
-      return refunds.contains(committed);
+      return refunds.contains(committed)
+          || random != null && random.isRefund(partition.number(), committed);
     }
 
     void makeNextBad() {
@@ -82,7 +89,15 @@ final class SimulatedInput {
   }
 
   final BadRecords badRecords;
-  final List<Log> logs = IntStream.range(0, PARTITIONS).mapToObj(Log::new).toList();
+  final List<Log> logs;
+
+  /** Null if the bad records are those of {@link #badRecords}. */
+  final RandomRecords random;
+
+  int recordsPerOutput = 1;
+
+  /** Whether each random record that arrives is bad. */
+  boolean isInBurst;
 
   /** Records that were committed outside a trial, and those of them that were discarded. */
   long provenRecords;
@@ -93,20 +108,43 @@ final class SimulatedInput {
   private Traffic traffic = Traffic.NONE;
 
   SimulatedInput(BadRecords badRecords) {
-    this.badRecords = badRecords;
+    this(badRecords, null, PARTITIONS);
     if (badRecords == BadRecords.ONE_LONG_AGO) {
       logs.get(0).makeNextBad();
       logs.forEach(log -> log.end = EARLIER_RECORDS / PARTITIONS);
     }
   }
 
+  SimulatedInput(RandomRecords random) {
+    this(BadRecords.NONE, random, random.partitions());
+  }
+
+  private SimulatedInput(BadRecords badRecords, RandomRecords random, int partitions) {
+    this.badRecords = badRecords;
+    this.random = random;
+    logs = IntStream.range(0, partitions).mapToObj(Log::new).toList();
+  }
+
   /** Appends the records of one second. */
   void produce(Traffic current) {
     traffic = current;
-    if (traffic == Traffic.ALL_PARTITIONS) {
+    if (traffic == Traffic.ALL_PARTITIONS && random != null) {
+      produceRandomRecords();
+    } else if (traffic == Traffic.ALL_PARTITIONS) {
       logs.forEach(log -> log.end += RECORDS_PER_SECOND);
     } else if (traffic != Traffic.NONE) {
       logs.get(0).end += RECORDS_PER_SECOND * PARTITIONS;
+    }
+  }
+
+  private void produceRandomRecords() {
+    long first = end();
+    for (long i = first; i < first + RandomRecords.PER_SECOND; i++) {
+      var log = logs.get((int) (i % logs.size()));
+      if (isInBurst) {
+        log.bad.add(log.end);
+      }
+      log.end++;
     }
   }
 
@@ -126,7 +164,7 @@ final class SimulatedInput {
 
   private void balance() {
     Comparator<SimulatedWorker> byLoad = Comparator.comparing(member -> ownedBy(member).size());
-    for (int i = PARTITIONS - 1; i >= 0; i--) {
+    for (int i = logs.size() - 1; i >= 0; i--) {
       var log = logs.get(i);
       var least = members.stream().min(byLoad).orElseThrow();
       if (log.owner == null || ownedBy(log.owner).size() > ownedBy(least).size() + 1) {
@@ -139,9 +177,11 @@ final class SimulatedInput {
     return logs.stream().filter(log -> log.owner == worker).toList();
   }
 
-  Map<Partition, Long> activity() {
+  Map<Partition, Offsets> activity() {
     return logs.stream()
-        .collect(Collectors.toMap(log -> log.partition, log -> log.end + log.committed));
+        .collect(
+            Collectors.toMap(
+                log -> log.partition, log -> new Offsets(log.committed, log.end, log.end)));
   }
 
   long committed() {

@@ -18,6 +18,7 @@ final class SimulatedPod implements DeploymentModel.Pod {
     THROWING,
     /**
      * Fails on one valid record per minute, the first of which arrives early in its first trial.
+     * With {@link RandomRecords}, it fails on their refunds instead.
      */
     SOMETIMES_THROWING,
     HANGING,

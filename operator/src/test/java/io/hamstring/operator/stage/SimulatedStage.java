@@ -113,8 +113,12 @@ final class SimulatedStage {
   }
 
   SimulatedStage(OptionalInt replicas, BadRecords badRecords) {
+    this(replicas, new SimulatedInput(badRecords));
+  }
+
+  SimulatedStage(OptionalInt replicas, SimulatedInput input) {
     this.replicas = replicas;
-    input = new SimulatedInput(badRecords);
+    this.input = input;
     edit(Behaviour.GOOD);
   }
 

@@ -13,6 +13,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.kafka.PartitionHandover.Offsets;
 import io.hamstring.operator.stage.SimulatedInput.Log;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.telemetry.StageObservations;
@@ -52,6 +53,7 @@ final class SimulatedWorker implements VersionTrial.Worker {
   private Instant lastCommitAt;
   private Instant timesOutUntil = Instant.MIN;
   private long goodRecords;
+  private long outputs;
   private long discards;
   private int secondsSinceRefund;
   private int idleSeconds;
@@ -133,7 +135,7 @@ final class SimulatedWorker implements VersionTrial.Worker {
     if (Collections.disjoint(withRecords, hangsIn)) {
       busy.ifPresent(hangsIn::add);
     }
-    if (behaviour == Behaviour.SOMETIMES_THROWING) {
+    if (behaviour == Behaviour.SOMETIMES_THROWING && input.random == null) {
       busy.ifPresent(log -> addRefund(log, rollout));
       idleSeconds += busy.isEmpty() && secondsSinceRefund > 0 ? 1 : 0;
     }
@@ -190,6 +192,7 @@ final class SimulatedWorker implements VersionTrial.Worker {
   }
 
   private void commitNext(Log log, boolean isDiscarded) {
+    outputs += !isDiscarded && log.hasNextAnOutput() ? 1 : 0;
     log.committed++;
     lastCommitAt = now;
     goodRecords += isDiscarded ? 0 : 1;
@@ -229,7 +232,7 @@ final class SimulatedWorker implements VersionTrial.Worker {
             .role(role)
             .partitions(partitions)
             .recordsIn(goodRecords + discards)
-            .recordsOut(behaviour == Behaviour.FILTERING ? 0 : goodRecords)
+            .recordsOut(behaviour == Behaviour.FILTERING ? 0 : outputs)
             .deadLettered(discards)
             .lastCommitAt(lastCommitAt);
     if (outage != null) {
@@ -253,7 +256,7 @@ final class SimulatedWorker implements VersionTrial.Worker {
   }
 
   @Override
-  public Optional<Map<Partition, Long>> activity() {
+  public Optional<Map<Partition, Offsets>> activity() {
     return Optional.of(input.activity());
   }
 

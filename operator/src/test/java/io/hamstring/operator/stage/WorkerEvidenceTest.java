@@ -84,7 +84,7 @@ class WorkerEvidenceTest {
         of(fresh().waiting(2, WaitReason.POISON_RECORD).report(), LAG).extend(Baseline.NONE, "v3");
 
     assertThat(blocked.blocked()).containsExactly("in-2@5");
-    assertThat(blocked.tolerance()).isEqualTo(new Tolerance.Measured(100));
+    assertThat(blocked.tolerance()).isEqualTo(new Tolerance.Measured(316));
     assertThat(of(fresh().report(), LAG).extend(blocked, "v3")).isEqualTo(blocked);
   }
 

@@ -15,10 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -38,10 +40,18 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
   private static final Logger LOG = LoggerFactory.getLogger(PartitionHandover.class);
 
   /**
-   * For each partition of these topics, the sum of its committed offset and its end offset. The sum
-   * changes when records arrive or are committed. Empty if the brokers do not answer.
+   * The group's offset in a partition, and the partition's last stable offset and high watermark.
    */
-  public Optional<Map<Partition, Long>> activity(List<String> topics) {
+  public record Offsets(long committed, long stable, long end) {
+
+    /** Workers commit past transaction markers, and cannot read past an open transaction. */
+    public boolean hasBacklog() {
+      return committed < stable;
+    }
+  }
+
+  /** The offsets of each partition of these topics. Empty if the brokers do not answer. */
+  public Optional<Map<Partition, Offsets>> activity(List<String> topics) {
     return call(
         admin -> {
           var committed =
@@ -53,12 +63,18 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
                   entry -> entry.getValue() == null || !topics.contains(entry.getKey().topic()));
           var latest = new HashMap<TopicPartition, OffsetSpec>();
           committed.keySet().forEach(partition -> latest.put(partition, OffsetSpec.latest()));
+          var readCommitted = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
+          var stable = await(admin.listOffsets(latest, readCommitted).all());
           var ends = await(admin.listOffsets(latest).all());
           return committed.entrySet().stream()
               .collect(
                   Collectors.toMap(
                       entry -> KafkaTypeConverter.fromKafka(entry.getKey()),
-                      entry -> entry.getValue().offset() + ends.get(entry.getKey()).offset()));
+                      entry ->
+                          new Offsets(
+                              entry.getValue().offset(),
+                              stable.get(entry.getKey()).offset(),
+                              ends.get(entry.getKey()).offset())));
         });
   }
 

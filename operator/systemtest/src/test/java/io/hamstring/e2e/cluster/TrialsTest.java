@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.fabric8.kubernetes.api.model.Event;
+import io.hamstring.e2e.drill.FaultyStage;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,6 +65,27 @@ class TrialsTest {
     pipeline.awaitSettled(300);
     assertKeepsWorking(pipeline);
     assertThat(pipeline.condition("Healthy").reason).isNotEqualTo("RepeatedMembershipLoss");
+  }
+
+  /** The offsets change only every 25 seconds, and the canary is assigned no partition. */
+  @Test
+  @ResourceLock("first turn")
+  void aSlowStageWithABacklogKeepsItsWorkerWhenAVersionHangs() {
+    var pipeline =
+        CLUSTER.start(
+            Manifest.of("slow", 1)
+                .withClass(FaultyStage.class)
+                .withStage(
+                    "replicas: 1, batch: {size: 1}, config: {slow: '.', slowMillis: 25000}"));
+    pipeline.traffic().awaitSent(50, 60);
+    pipeline.traffic().pause();
+    var old = pipeline.podNames();
+
+    pipeline.apply(pipeline.first().withStage("config: {slowMillis: 3600000}"));
+
+    pipeline.awaitFailedRollout();
+    pipeline.assertStillRuns(old);
+    assertThat(pipeline.condition("Stalled").message).contains("the old workers continue");
   }
 
   /** The pause is longer than a failed worker waits before its next attempt. */

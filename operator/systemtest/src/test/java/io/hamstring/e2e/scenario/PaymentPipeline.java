@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -89,6 +90,10 @@ final class PaymentPipeline implements AutoCloseable {
     producer.send(new ProducerRecord<>(resource.input(), 0, null, value));
   }
 
+  void send(int count, String kind) {
+    IntStream.range(0, count).forEach(any -> send(kind));
+  }
+
   /** Sends four records per second, with these kinds in turn, until the condition holds. */
   void sendUntil(BooleanSupplier isDone, String... kinds) {
     await()
@@ -118,14 +123,14 @@ final class PaymentPipeline implements AutoCloseable {
     Files.createFile(service.resolve(password));
   }
 
-  /** Waits until each bad record is a dead letter and each other one is an output, exactly once. */
+  /** Waits until each bad record is a dead letter and each payment is an output, exactly once. */
   void assertResults() {
     var bad = sent.stream().filter(value -> value.startsWith("bad")).toList();
-    var valid = sent.stream().filter(value -> !value.startsWith("bad")).toList();
+    var valid = sent.stream().filter(value -> value.matches("(order|refund).*")).toList();
     await()
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofSeconds(1))
-        .until(() -> resource.outputs().size() + deadLetters().size() >= sent.size());
+        .until(() -> resource.outputs().size() + deadLetters().size() >= bad.size() + valid.size());
     assertThat(deadLetters()).as("dead letters").isEqualTo(bad);
     assertThat(resource.outputs()).isEqualTo(valid);
   }

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Copies payments with the help of a service, and rejects those that start with {@code bad}. With
- * {@code refunds: broken}, it throws on refunds.
+ * Copies payments with the help of a service, rejects those that start with {@code bad} and drops
+ * those that start with {@code ping}. With {@code refunds: broken}, it throws on refunds.
  *
  * <p>The service is the directory in the {@code service} setting. Calls time out while it contains
  * the file {@link #OUTAGE}, and are refused once it contains a file named after the password.
@@ -44,7 +44,7 @@ public final class PaymentStage implements RecordProcessor {
     }
     if (record.text().startsWith("bad")) {
       output.reject("the payment has no amount");
-    } else {
+    } else if (!record.text().startsWith("ping")) {
       output.send(record.key(), record.value());
     }
   }

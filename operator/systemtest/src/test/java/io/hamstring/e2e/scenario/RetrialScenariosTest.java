@@ -9,7 +9,12 @@ import io.hamstring.operator.telemetry.TimeScale;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +66,94 @@ class RetrialScenariosTest {
       assertThat(waitForRollout(payments, 0)).contains("Proven");
       payments.assertResults();
     }
+  }
+
+  /** The tolerance is one failure per 100 good records, and each attempt sees 60 to 90. */
+  @Test
+  void retrialsDoNotWearDownTheTolerance() throws IOException {
+    try (var payments = new PaymentPipeline(cluster, "worn")) {
+      showBadRecords(payments, 1800, "order");
+      payments.resource().edit(BREAK_REFUNDS);
+
+      for (int attempt = 0; attempt < 2; attempt++) {
+        payments.sendUntil(() -> hasCanaryThePartition(payments), "order");
+        assertThat(payments.rolloutEntry("records-per-failure")).isEqualTo("1000");
+        payments.send(60, "order");
+        payments.send("refund");
+        payments.send("bad");
+        payments.assertResults();
+        await().atMost(Duration.ofMinutes(1)).until(() -> payments.isIn("Failed"));
+        payments.sendUntil(() -> !payments.rolloutEntry("excused").isEmpty(), "order");
+      }
+    }
+  }
+
+  @Test
+  void harmlessEditWithoutOutputPassesAmongBadRecords() throws IOException {
+    try (var payments = new PaymentPipeline(cluster, "rare")) {
+      showBadRecords(payments, 150, "ping");
+      payments.resource().edit("stage: {config: {unused: changed}}");
+
+      payments.sendUntil(() -> hasCanaryThePartition(payments), "ping");
+      payments.send(50, "ping");
+      payments.send("bad");
+      await()
+          .during(Duration.ofSeconds(20))
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(() -> assertThat(payments.status().versionState).isEqualTo("OnTrial"));
+      payments.sendUntil(() -> payments.isIn("Proven", "Failed"), "ping");
+
+      assertThat(payments.status().versionState).isEqualTo("Proven");
+      payments.assertResults();
+    }
+  }
+
+  /** If the canary saw a backlog, it would wait for the five minutes of the trial. */
+  @Test
+  void markersAndAnOpenTransactionAreNoBacklog() {
+    var idle =
+        cluster
+            .pipeline("markers")
+            .create("kafka: {topics: {partitions: 1}}", "stage: {trial: {duration: 5m}}");
+    idle.awaitCondition("Ready", "True", "AllStagesReady");
+    var config =
+        Map.<String, Object>of(
+            "bootstrap.servers",
+            cluster.cluster().bootstrapServers(),
+            "transactional.id",
+            "upstream",
+            "transaction.timeout.ms",
+            600_000);
+    try (var upstream =
+        new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      upstream.initTransactions();
+      for (Runnable end :
+          List.<Runnable>of(upstream::commitTransaction, upstream::abortTransaction, () -> {})) {
+        upstream.beginTransaction();
+        upstream.send(new ProducerRecord<>(idle.input(), "record"));
+        upstream.flush();
+        end.run();
+      }
+      await().atMost(Duration.ofMinutes(1)).until(() -> idle.outputs().size() == 1);
+      var old = idle.podNames();
+
+      idle.edit("stage: {config: {unused: changed}}");
+
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(() -> assertThat(idle.podNames()).doesNotContainAnyElementsOf(old));
+      assertThat(idle.pipeline().getStatus().stages.get(0).versionState).isEqualTo("OnTrial");
+    } finally {
+      idle.delete();
+    }
+  }
+
+  private static void showBadRecords(PaymentPipeline payments, int oneIn, String otherKind) {
+    for (int i = 0; i < 10; i++) {
+      payments.send(oneIn - 1, otherKind);
+      payments.send("bad");
+    }
+    payments.assertResults();
   }
 
   @Test

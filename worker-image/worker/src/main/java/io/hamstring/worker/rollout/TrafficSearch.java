@@ -1,16 +1,19 @@
 package io.hamstring.worker.rollout;
 
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.kafka.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Watches the whole group while a worker in a canary trial has no records. Either the stage has no
- * traffic at all, or the worker must take over a busy partition from another member.
+ * traffic at all, or the worker must take over a busy partition from another member. A slow stage's
+ * offsets rarely change, so a backlog counts as traffic until its owner seems stuck.
  */
 final class TrafficSearch {
 
@@ -28,16 +31,18 @@ final class TrafficSearch {
 
   private static final Duration SLOW_HANDOVER_DELAY = Duration.ofMinutes(10);
 
-  private final Supplier<Optional<Map<Partition, Long>>> activity;
+  private final Supplier<Optional<Map<Partition, Offsets>>> activity;
 
-  private Map<Partition, Long> earlier;
+  private Map<Partition, Offsets> earlier;
   private Duration earlierAt = Duration.ZERO;
   private Duration busySince;
+  private Duration stalledSince;
+  private boolean awaitsCommit;
   private int handovers;
   private boolean hasNoAnswer;
   private boolean hasGivenUp;
 
-  TrafficSearch(Supplier<Optional<Map<Partition, Long>>> activity) {
+  TrafficSearch(Supplier<Optional<Map<Partition, Offsets>>> activity) {
     this.activity = activity;
   }
 
@@ -58,14 +63,17 @@ final class TrafficSearch {
   void startAgain() {
     interrupt();
     handovers = 0;
+    awaitsCommit = false;
   }
 
   /**
    * Returns the partition that the worker should take from its owner now.
    *
    * @param hasOwnTraffic whether the worker's own partitions have had records recently
+   * @param commitTimeout how long a backlog counts as traffic while no offset changes
    */
-  Optional<Partition> update(WorkerReport report, boolean hasOwnTraffic, Duration now) {
+  Optional<Partition> update(
+      WorkerReport report, boolean hasOwnTraffic, Duration commitTimeout, Duration now) {
     if (now.minus(earlierAt).compareTo(QUIET_TIME) < 0 && (earlier != null || hasNoAnswer)) {
       return Optional.empty();
     }
@@ -75,24 +83,25 @@ final class TrafficSearch {
     earlierAt = now;
     hasNoAnswer = earlier == null;
     if (before == null || earlier == null) {
+      stalledSince = now;
       return Optional.empty();
     }
-    var own = partitionsOf(report.partitions());
-    var waiting =
-        partitionsOf(report.partitions().stream().filter(one -> one.waiting() != null).toList());
-    var busy =
-        earlier.keySet().stream()
-            .filter(partition -> !earlier.get(partition).equals(before.get(partition)))
-            .filter(partition -> !waiting.contains(partition))
-            .sorted()
-            .toList();
+    var busy = unblocked(report, one -> !earlier.get(one).equals(before.get(one)));
+    if (!busy.isEmpty()) {
+      stalledSince = now;
+      awaitsCommit = false;
+    } else if (now.minus(stalledSince).compareTo(commitTimeout) < 0) {
+      busy = unblocked(report, one -> earlier.get(one).hasBacklog());
+    }
     if (busy.isEmpty()) {
       hasGivenUp = true;
       busySince = null;
       return Optional.empty();
     }
     busySince = busySince == null ? since : busySince;
-    if (hasOwnTraffic || busy.stream().anyMatch(own::contains)) {
+    var own = partitionsOf(report.partitions());
+    // Each handover aborts the owner's work, so a backlog that does not move justifies only one.
+    if (awaitsCommit || hasOwnTraffic || busy.stream().anyMatch(own::contains)) {
       return Optional.empty();
     }
     return handover(busy.get(0), own.isEmpty(), now);
@@ -113,7 +122,20 @@ final class TrafficSearch {
     }
     handovers++;
     busySince = now;
+    stalledSince = now;
+    awaitsCommit = true;
     return Optional.of(busy);
+  }
+
+  /** The matching partitions, except those in which this worker is waiting. */
+  private List<Partition> unblocked(WorkerReport report, Predicate<Partition> matches) {
+    var waiting =
+        partitionsOf(report.partitions().stream().filter(one -> one.waiting() != null).toList());
+    return earlier.keySet().stream()
+        .filter(matches)
+        .filter(one -> !waiting.contains(one))
+        .sorted()
+        .toList();
   }
 
   private static List<Partition> partitionsOf(List<WorkerReport.PartitionReport> reports) {

@@ -22,7 +22,8 @@ record TrialCriteria(
     Duration duration,
     Duration batchTime,
     Duration minCommitTimeout,
-    boolean runsProvenCode) {
+    boolean runsProvenCode,
+    boolean isAlone) {
 
   /**
    * Derives the criteria from the rollout ConfigMap. A failure is pending until the ConfigMap
@@ -47,6 +48,13 @@ record TrialCriteria(
         isRetrial ? verdict.duration(usual, policy.duration()) : policy.duration(),
         rollout.baseline().batchTime(),
         policy.duration(),
-        policy.is(Flag.ON_POISON_ONLY, version));
+        policy.is(Flag.ON_POISON_ONLY, version),
+        policy.is(Flag.ALONE, version));
+  }
+
+  /** How long a proven worker with a backlog can go without a commit before it counts as stuck. */
+  Duration provenCommitTimeout() {
+    var ofSlowBatches = VersionProof.COMMIT_TIMEOUT.plus(batchTime.multipliedBy(2));
+    return ofSlowBatches.compareTo(minCommitTimeout) > 0 ? ofSlowBatches : minCommitTimeout;
   }
 }

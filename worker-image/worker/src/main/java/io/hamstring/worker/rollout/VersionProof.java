@@ -11,6 +11,7 @@ import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,7 @@ final class VersionProof {
   private static final Duration MAX_TROUBLE = Duration.ofSeconds(5);
 
   /** How long records may wait for a commit, unless slow batches are normal. */
-  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
+  static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
   /**
    * Failures that are more likely caused by the worker's version than by the cluster, if the worker
@@ -69,9 +70,13 @@ final class VersionProof {
   private final Duration batchTimeout;
   private final Map<Partition, Wait> waits = new HashMap<>();
 
+  /** The records that blocked a partition when an attempt failed. */
+  private final Set<String> failedRecords = new HashSet<>();
+
   private Duration updatedAt = Duration.ZERO;
   private long outputs;
   private long goodRecords;
+  private long goodInAttempt;
   private long discarded;
   private Duration trafficTime = Duration.ZERO;
   private boolean hasHadRecords;
@@ -81,6 +86,7 @@ final class VersionProof {
   // Each of these times is null until the event has occurred.
   private Duration committedAt;
   private Duration trafficSince;
+  private Duration trafficAt;
   private Duration trialStart;
   private Duration trialEnd;
   private Duration troubleSince;
@@ -102,8 +108,10 @@ final class VersionProof {
     return committedAt != null && committedAt.compareTo(time) >= 0;
   }
 
-  /** Resets the evidence after a failed attempt. */
-  void startAgain() {
+  /** Ends a failed attempt. Its good and its failed records still count towards the tolerance. */
+  void startAgain(WorkerReport report) {
+    report.partitions().forEach(one -> RolloutState.recordId(one).ifPresent(failedRecords::add));
+    goodInAttempt = 0;
     waits.clear();
     hasHadRecords = false;
     troubleSince = null;
@@ -136,9 +144,13 @@ final class VersionProof {
             .filter(Predicate.not(knownBad::containsNextOf))
             .toList();
     hasHadRecords |= !busy.isEmpty();
-    isWorking = countCommits(report.counters(), now) || !busy.isEmpty();
+    var hasCommitted = countCommits(report.counters(), now);
+    isWorking = hasCommitted || !busy.isEmpty();
 
     var tolerated = toleratedFailures(busy, criteria);
+    if (hasCommitted || !tolerated.isEmpty()) {
+      countTraffic(now);
+    }
     var judged = busy.stream().filter(partition -> !tolerated.contains(partition)).toList();
     if (report.recovery() == null && !isRestoring(report)) {
       if (hasLostLongWait(report, now)) {
@@ -160,7 +172,7 @@ final class VersionProof {
       trialEnd = null;
       trafficTime = Duration.ZERO;
     }
-    advanceTrial(criteria.duration(), !tolerated.isEmpty(), now);
+    advanceTrial(criteria, !tolerated.isEmpty(), now);
     // A record that has waited since before the end of the trial may still fail.
     isProven =
         trialEnd != null
@@ -174,14 +186,17 @@ final class VersionProof {
         : Optional.of(Failure.timeout(limit, stuckRecord(judged)));
   }
 
-  private void advanceTrial(Duration duration, boolean hasToleratedFailures, Duration now) {
+  private void advanceTrial(TrialCriteria criteria, boolean hasToleratedFailures, Duration now) {
+    var isOutputShown = outputs > 0 || criteria.runsProvenCode();
     if (trialStart == null && trafficTime.compareTo(WITH_TRAFFIC) >= 0) {
       trialStart = trafficSince;
-    } else if (trialStart == null && hasToleratedFailures) {
-      // The version has committed already, and blocked partitions produce no further output.
+    } else if (trialStart == null && hasToleratedFailures && isOutputShown) {
+      // Blocked partitions produce no further output that could start the trial.
       trialStart = now;
     }
-    if (trialEnd == null && trialStart != null && now.minus(trialStart).compareTo(duration) >= 0) {
+    if (trialEnd == null
+        && trialStart != null
+        && now.minus(trialStart).compareTo(criteria.duration()) >= 0) {
       trialEnd = now;
     }
   }
@@ -235,27 +250,34 @@ final class VersionProof {
     if (good <= goodRecords) {
       return false;
     }
-    if (committedAt != null) {
-      trafficTime = trafficTime.plus(Collections.min(List.of(now.minus(committedAt), MAX_PAUSE)));
-    }
-    trafficSince = trafficSince == null ? now : trafficSince;
+    goodInAttempt += good - goodRecords;
     goodRecords = good;
     committedAt = now;
     return true;
   }
 
+  private void countTraffic(Duration now) {
+    if (trafficSince == null) {
+      trafficSince = now;
+    } else {
+      trafficTime = trafficTime.plus(Collections.min(List.of(now.minus(trafficAt), MAX_PAUSE)));
+    }
+    trafficAt = now;
+  }
+
   /**
-   * The blocked partitions that are tolerated: all of them if the version produces output and fails
-   * about as rarely as the proven version, otherwise none.
+   * All blocked partitions if the failures of all attempts are within the tolerance, otherwise
+   * none. A lone version gets no further attempt, so it can also pass on the current one alone.
    */
   private List<PartitionReport> toleratedFailures(
       List<PartitionReport> busy, TrialCriteria criteria) {
     var blocked = busy.stream().filter(one -> RolloutState.recordId(one).isPresent()).toList();
-
-    var canProduceOutput = outputs > 0 || criteria.runsProvenCode();
-    return canProduceOutput && criteria.tolerance().allows(blocked.size(), goodRecords)
-        ? blocked
-        : List.of();
+    var failed = new HashSet<>(failedRecords);
+    blocked.forEach(one -> failed.add(RolloutState.recordId(one).orElseThrow()));
+    var isTolerated =
+        criteria.tolerance().allows(failed.size(), goodRecords)
+            || criteria.isAlone() && criteria.tolerance().allows(blocked.size(), goodInAttempt);
+    return isTolerated ? blocked : List.of();
   }
 
   /** The wait of this partition, unless it has committed since. */

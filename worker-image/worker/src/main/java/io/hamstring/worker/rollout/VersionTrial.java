@@ -10,6 +10,7 @@ import io.hamstring.contract.report.TrialReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.kafka.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,11 +60,8 @@ public final class VersionTrial {
 
     void assignRole(WorkerRole role);
 
-    /**
-     * For each partition of the group, a number that changes when records arrive or are committed;
-     * empty if it is unknown.
-     */
-    Optional<Map<Partition, Long>> activity();
+    /** The offsets of each partition of the group; empty if they are unknown. */
+    Optional<Map<Partition, Offsets>> activity();
 
     /** Takes a partition from its current owner. */
     void takeOver(Partition partition);
@@ -133,12 +131,12 @@ public final class VersionTrial {
 
   /** Advances the trial. {@code now} is the monotonic time since the trial began. */
   public void update(WorkerReport report, RolloutState rollout, Duration now) {
-    var isAlone = rollout.policy().is(Flag.ALONE, version);
+    var criteria = TrialCriteria.of(version, rollout, Optional.ofNullable(failedRecord));
     // Require an exact match: unreadable rollout files yield an empty version, which proves
     // nothing.
     if (rollout.accepted().equals(version)) {
       pass();
-    } else if (now.compareTo(backoffUntil) < 0 && !isAlone) {
+    } else if (now.compareTo(backoffUntil) < 0 && !criteria.isAlone()) {
       proof.ignoreCommits(report.counters());
       // The role expires unless it is assigned again.
       worker.assignRole(WorkerRole.STANDBY);
@@ -147,12 +145,13 @@ public final class VersionTrial {
       if (report.role() != WorkerRole.ACTIVE && !acceptsRoles()) {
         worker.assignRole(WorkerRole.ACTIVE);
       }
-      attempt(report, rollout, isAlone, now);
+      attempt(report, rollout, criteria, now);
     }
   }
 
-  private void attempt(WorkerReport report, RolloutState rollout, boolean isAlone, Duration now) {
-    var criteria = TrialCriteria.of(version, rollout, Optional.ofNullable(failedRecord));
+  private void attempt(
+      WorkerReport report, RolloutState rollout, TrialCriteria criteria, Duration now) {
+    var isAlone = criteria.isAlone();
     knownBad.update(report, rollout.baseline().blocked(), criteria.runsProvenCode());
     var failure = proof.update(report, criteria, knownBad, now);
     checkJoin(report, now);
@@ -162,13 +161,14 @@ public final class VersionTrial {
       failedRecord = failure.get().record().orElse(failedRecord);
       recordFailure = problem(failure.get().detail(), recordFailure, report);
       if (!isAlone) {
+        proof.startAgain(report);
         withdraw(failure.get().detail(), now);
       }
     } else {
       var hasFailed = recordFailure != null || rollout.policy().is(Flag.FAILED, version);
       var isJoined = report.ready() && report.role() == WorkerRole.ACTIVE;
       if (isJoined && !isAlone && !proof.isWorking() && (hasFailed || !isReadyUntested)) {
-        findTraffic(report, now);
+        findTraffic(report, criteria.provenCommitTimeout(), now);
       } else {
         search.interrupt();
       }
@@ -194,9 +194,9 @@ public final class VersionTrial {
     }
   }
 
-  private void findTraffic(WorkerReport report, Duration now) {
+  private void findTraffic(WorkerReport report, Duration commitTimeout, Duration now) {
     search
-        .update(report, proof.hasCommittedSince(now.minus(RECENT_TRAFFIC)), now)
+        .update(report, proof.hasCommittedSince(now.minus(RECENT_TRAFFIC)), commitTimeout, now)
         .ifPresent(
             partition -> {
               var times = new ArrayList<>(handovers);
@@ -223,7 +223,6 @@ public final class VersionTrial {
         reason,
         DurationFormat.format(backoff));
     backoffUntil = now.plus(backoff);
-    proof.startAgain();
     search.startAgain();
     worker.assignRole(WorkerRole.STANDBY);
   }

@@ -155,7 +155,7 @@ final class TrialRunner implements AutoCloseable {
     }
 
     @Override
-    public Optional<Map<Partition, Long>> activity() {
+    public Optional<Map<Partition, PartitionHandover.Offsets>> activity() {
       return handover.activity(inputs);
     }
 

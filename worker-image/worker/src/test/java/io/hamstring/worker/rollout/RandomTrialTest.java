@@ -12,6 +12,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.kafka.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,7 +107,7 @@ class RandomTrialTest {
 
     /** No failure is ever excused, so only the first attempt has a tolerance. */
     private boolean mayTolerate() {
-      return !hasFailed && !filters && tolerance.allows(1, good);
+      return !hasFailed && tolerance.allows(1, good);
     }
 
     private Optional<PartitionReport> process() {
@@ -147,8 +148,8 @@ class RandomTrialTest {
     }
 
     @Override
-    public Optional<Map<Partition, Long>> activity() {
-      return Optional.of(Map.of(INPUT, offset));
+    public Optional<Map<Partition, Offsets>> activity() {
+      return Optional.of(Map.of(INPUT, new Offsets(offset, offset, offset)));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.RecoveryInProgress;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.kafka.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +56,7 @@ class VersionTrialTest implements VersionTrial.Worker {
   private WorkerRole role = WorkerRole.ACTIVE;
   private RecoveryInProgress recovery;
   private boolean othersHaveTraffic;
+  private Offsets otherOffsets = new Offsets(0, 0, 0);
   private long recordsIn;
   private long recordsOut;
   private long second;
@@ -368,12 +370,72 @@ class VersionTrialTest implements VersionTrial.Worker {
   }
 
   @Test
-  void versionThatFailsOnAllThatItDoesNotFilterIsNotProven() {
+  void versionWithoutOutputIsToleratedButNeedsThirtySecondsFromItsFirstCommit() {
     rollout = withBaseline(Set.of(), 100, Duration.ZERO);
     recordsIn = 100;
-    run(35, BLOCKED);
-
+    run(30, BLOCKED);
     assertThat(trial.isPassed()).isFalse();
+    assertThat(failure()).isEmpty();
+
+    run(1, BLOCKED);
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @Test
+  void retrialWithoutOutputAlsoNeedsThirtySecondsFromItsFirstCommit() {
+    rollout = withBaseline(Set.of(), 100, Duration.ZERO);
+    process(1, 0);
+    run(6, BLOCKED);
+    run(40);
+    process(30, 0);
+    assertThat(trial.isPassed()).isFalse();
+
+    process(1, 0);
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, true", "6, false"})
+  void eachFailedRecordCountsOnceAcrossAttempts(long secondFailure, boolean passes) {
+    rollout = withBaseline(Set.of(), 100, Duration.ZERO);
+    process(7, 1);
+    run(6, BLOCKED);
+    run(40);
+    process(7, 1);
+    var wait = new PartitionWait(WaitReason.POISON_RECORD, secondFailure, "", Instant.EPOCH);
+    run(10, partition(secondFailure, Instant.EPOCH, wait));
+
+    assertThat(trial.isPassed()).isEqualTo(passes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"25, 0", "55, 50"})
+  void slowStageWithABacklogIsNotIdle(int secondsPerRecord, int batchSeconds) {
+    rollout = withBaseline(Set.of(), 0, Duration.ofSeconds(batchSeconds));
+    for (int record = 0; record < 3; record++) {
+      otherOffsets = new Offsets(record, 59, 59);
+      run(secondsPerRecord);
+      assertThat(isReady()).isFalse();
+    }
+    assertThat(takenOver).containsExactly(OTHER, OTHER, OTHER);
+  }
+
+  @Test
+  void backlogThatNeverMovesDelaysAFixByOneHandoverAndOneCommitTimeout() {
+    otherOffsets = new Offsets(3, 59, 59);
+    run(50, IDLE);
+
+    assertThat(isReady()).isTrue();
+    assertThat(takenOver).containsExactly(OTHER);
+  }
+
+  @Test
+  void openTransactionAtTheEndOfTheInputIsNoBacklog() {
+    otherOffsets = new Offsets(3, 3, 59);
+    run(8, IDLE);
+
+    assertThat(isReady()).isTrue();
+    assertThat(takenOver).isEmpty();
   }
 
   @ParameterizedTest
@@ -614,8 +676,9 @@ class VersionTrialTest implements VersionTrial.Worker {
   }
 
   @Override
-  public Optional<Map<Partition, Long>> activity() {
-    return Optional.of(Map.of(OWN, 5L, OTHER, othersHaveTraffic ? second : 0));
+  public Optional<Map<Partition, Offsets>> activity() {
+    var other = othersHaveTraffic ? new Offsets(second, second, second) : otherOffsets;
+    return Optional.of(Map.of(OWN, new Offsets(5, 5, 5), OTHER, other));
   }
 
   @Override
