@@ -11,21 +11,27 @@ import java.util.function.ToIntFunction;
 import org.apache.kafka.common.KafkaFuture;
 
 /**
- * Sends the changes of many topics so that each topic gets its own answer. Kafka rejects a request
- * as a whole if it needs more than 10,000 metadata records.
+ * Sends changes to many topics in size-limited batches, so that each topic gets its own result.
+ * Kafka rejects a request as a whole if it requires more than 10,000 metadata records.
  *
- * <p>One request for each pipeline would make a large installation start slowly.
+ * <p>One request per pipeline would slow down the startup of a large installation.
  *
- * @param size about how many metadata records the change of a topic needs
+ * @param size the approximate number of metadata records that a topic's change requires
  * @param request sends one request for these topics
  */
 record BoundedRequests(
     ToIntFunction<String> size, Function<List<String>, Map<String, KafkaFuture<Void>>> request) {
 
-  /** Far below Kafka's limit. A larger topic has a request of its own. */
+  /**
+   * The maximum metadata records per request, far below Kafka's limit. A larger topic gets its own
+   * request.
+   */
   static final int MAX_SIZE = 1_000;
 
-  /** Sends the small topics first. Repeats a rejected request for each of its topics alone. */
+  /**
+   * Sends the smallest topics first. If a request is rejected as a whole, each of its topics is
+   * retried separately.
+   */
   PartialResults<String, Void> send(Collection<String> topics) {
     var batches = batchesOf(topics);
     var results = await(batches);

@@ -26,13 +26,18 @@ import org.apache.kafka.clients.admin.TopicDescription;
  */
 public final class ChangelogProvisioner {
 
-  /** State must be as durable as the outputs that are committed with it. */
+  /**
+   * The settings that a changelog inherits from its input topic, because state must be as durable
+   * as the outputs that are committed with it.
+   */
   private static final Set<String> INHERITED =
       Set.of("min.insync.replicas", "unclean.leader.election.enable");
 
   private record Changelog(String name, String input, PipelinePollConfig pipeline) {
 
-    /** Empty if the pipeline does not let the operator create topics. */
+    /**
+     * The changelog's input topic; empty if the pipeline does not let the operator create topics.
+     */
     Stream<RequiredTopic> managedInput() {
       return pipeline.managedTopics().stream().filter(topic -> topic.name().equals(input));
     }
@@ -67,7 +72,10 @@ public final class ChangelogProvisioner {
     return byStage.values().stream().flatMap(List::stream).map(Changelog::name);
   }
 
-  /** Creates and enlarges the changelogs of the pipelines that let the operator create topics. */
+  /**
+   * Creates the changelogs and adds missing partitions, for the pipelines that let the operator
+   * create topics.
+   */
   public void provision(
       TopicProvisioner provisioner,
       Map<String, TopicDescription> described,
@@ -96,7 +104,9 @@ public final class ChangelogProvisioner {
     }
   }
 
-  /** Checks the settings of the existing changelogs, and corrects those that are the operator's. */
+  /**
+   * Checks the settings of the existing changelogs, and corrects those that the operator manages.
+   */
   public CompletableFuture<Void> checkSettings(
       ChangelogSettingsCheck check, Admin admin, Set<String> existingTopics, Instant now) {
     var managed =
@@ -113,7 +123,10 @@ public final class ChangelogProvisioner {
     return failure != null && failure.operation() == Operation.CREATE && !failure.isNotAuthorized();
   }
 
-  /** An input without a description and without a failure was created in this poll. */
+  /**
+   * The changelogs to provision. An input topic with neither a description nor a failure was
+   * created in this poll.
+   */
   private Stream<RequiredTopic> required(
       Map<String, TopicDescription> described,
       Map<String, TopicFailure> failures,

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the settings of changelogs, and raises the retention of tombstones that an earlier release
- * has chosen. One poll at a time uses it.
+ * Reads the configuration of changelog topics, and raises the tombstone retention that an earlier
+ * release set. Used by one poll at a time.
  */
 public final class ChangelogSettingsCheck {
 
@@ -34,8 +34,10 @@ public final class ChangelogSettingsCheck {
   private final Map<String, String> refusals = new HashMap<>();
 
   /**
+   * Reads the settings of the changelogs that are due for a check.
+   *
    * @param existing the changelogs that exist
-   * @param managed those that the operator may change
+   * @param managed the changelogs that the operator is allowed to change
    */
   CompletableFuture<Void> refresh(
       Admin admin, Set<String> existing, Set<String> managed, Instant now) {

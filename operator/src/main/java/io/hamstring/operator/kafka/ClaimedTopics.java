@@ -11,14 +11,17 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.TopicDescription;
 
 /**
- * Keeps a pipeline from adding partitions to a topic between the stages of another one, whose keys
- * would move away from their state.
+ * Prevents a pipeline from adding partitions to another pipeline's intermediate topic, which would
+ * move keys away from their state.
  *
- * @param clusterId of the polled cluster, or null
+ * @param clusterId the ID of the polled Kafka cluster, or null
  */
 public record ClaimedTopics(TopicClaims claims, String clusterId, Consumer<TopicWarning> warnings) {
 
-  /** The managed topics, without those that would grow and may belong to another pipeline. */
+  /**
+   * The managed topics, without those that would get more partitions and may belong to another
+   * pipeline.
+   */
   public List<RequiredTopic> topicsToProvision(
       Collection<PipelinePollConfig> pipelines, Map<String, TopicDescription> described) {
     var allowed = new ArrayList<RequiredTopic>();

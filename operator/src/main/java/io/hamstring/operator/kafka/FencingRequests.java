@@ -8,15 +8,15 @@ import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.common.KafkaFuture;
 
 /**
- * The two requests that fence a worker. The caller decides whether it may.
+ * The two admin requests that fence a worker. The caller decides whether fencing is safe.
  *
- * @param timeoutMs of each request; null for that of the client
+ * @param timeoutMs the timeout of each request; null for the client's default
  */
 public record FencingRequests(Admin admin, Integer timeoutMs) {
 
   /**
-   * Ends the open transaction of one ID. It takes no list of IDs, because Kafka answers that more
-   * slowly.
+   * Aborts the open transaction of one transactional ID. IDs are fenced one at a time, because
+   * Kafka responds more slowly to a list of IDs.
    */
   public KafkaFuture<Void> fenceProducer(String transactionalId) {
     var options = new FenceProducersOptions().timeoutMs(timeoutMs);

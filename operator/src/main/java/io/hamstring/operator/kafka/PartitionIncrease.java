@@ -1,8 +1,8 @@
 package io.hamstring.operator.kafka;
 
 /**
- * The operator has added partitions to a topic.
+ * Records that the operator added partitions to a topic.
  *
- * @param from the earlier number of partitions
+ * @param from the previous partition count
  */
 public record PartitionIncrease(String topic, int from, int to) {}

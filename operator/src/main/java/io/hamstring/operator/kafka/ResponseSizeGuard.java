@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Refuses responses of impossible sizes before memory is allocated for them. Kafka's client takes
- * the first four bytes of any answer for its size, which is 352 MB for a TLS alert.
+ * Refuses implausibly large responses before memory is allocated for them. Kafka's client
+ * interprets the first four bytes of any response as its size, which for a TLS alert is 352 MB.
  */
 public final class ResponseSizeGuard {
 
@@ -20,7 +20,7 @@ public final class ResponseSizeGuard {
 
   private final AtomicReference<ClusterConnectivity> refusal = new AtomicReference<>();
 
-  /** Whether a broker can send a response of this size. */
+  /** Whether a response of this size can plausibly come from a broker. */
   boolean accepts(int size) {
     if (size > MAX_BYTES) {
       refusal.set(diagnose(size));

@@ -16,13 +16,16 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * Gives new topics between stages at least the retention of the topics before them. Results keep
- * the timestamps of their input, so a shorter retention would delete the results of a backlog. Size
- * limits and compaction are not inherited, because they could delete unprocessed records.
+ * Gives new intermediate topics at least the retention of their upstream topics. Output records
+ * keep the timestamps of their input, so a shorter retention would delete the output of a backlog.
+ * Size limits and compaction are not inherited, because they could delete unprocessed records.
  */
 final class RetentionInheritance {
 
-  /** Assumed if the brokers do not name theirs, so that a short input shortens nothing. */
+  /**
+   * Assumed if the brokers do not report their default retention, so that an input with a short
+   * retention does not shorten the new topic's.
+   */
   private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
 
   private static final String SIZE_LIMIT = "retention.bytes";
@@ -48,7 +51,10 @@ final class RetentionInheritance {
             : defaultRetention(admin, missing.iterator().next().name());
   }
 
-  /** A dry run shows the brokers' default without a permission on the cluster. */
+  /**
+   * Reads the brokers' default retention from a validate-only topic creation, which requires no
+   * permission on the cluster resource.
+   */
   private static long defaultRetention(Admin admin, String name) {
     var dryRun =
         admin.createTopics(
@@ -65,7 +71,10 @@ final class RetentionInheritance {
         : topic.retentionSources().stream();
   }
 
-  /** Whether Kafka has answered for all sources. Until then, the topic is not created. */
+  /**
+   * Whether the lookup has a definite result for all of the topic's sources. Until then, the topic
+   * is not created.
+   */
   boolean isDecided(RequiredTopic topic) {
     return failuresOf(topic)
         .allMatch(
@@ -99,7 +108,7 @@ final class RetentionInheritance {
     return config;
   }
 
-  /** The value of retention.ms; empty if the brokers' default is long enough. */
+  /** The inherited value of {@code retention.ms}; empty if the brokers' default is long enough. */
   private Optional<String> inheritedBy(RequiredTopic topic) {
     return sourcesOf(topic)
         .flatMap(source -> sources.of(source).flatMap(TopicConfigs::retentionMillis).stream())
@@ -137,7 +146,8 @@ final class RetentionInheritance {
   private Stream<String> omittedLimits(RequiredTopic topic, String source) {
     return sources.of(source).stream()
         .flatMap(config -> limitsOf(config).map(config::get))
-        // The brokers' defaults also apply to the new topic.
+        // Only topic-level overrides count, because the brokers' defaults also apply to the new
+        // topic.
         .filter(limit -> limit.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
         .filter(limit -> !topic.config().containsKey(limit.name()))
         .map(limit -> "%s=%s of %s".formatted(limit.name(), limit.value(), source));

@@ -16,12 +16,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 
 /**
- * Keeps the operator from adding partitions to the input of a custom stage with state, unless the
- * spec allows it. The changelog shows that a stage has state, also while it has no workers. The
- * state of built-in stages covers only the recent past, so their inputs may grow.
+ * Keeps the operator from adding partitions to the input of a stateful custom stage, unless the
+ * spec allows it. An existing changelog shows that a stage is stateful, even while it has no
+ * workers. The state of built-in stages covers only the recent past, so their inputs may grow.
  *
  * @param reportedChangelogs the changelogs of the stages whose workers report state
- * @param areResponsesCurrent whether no stale broker has responded, which could lack a changelog
+ * @param areResponsesCurrent whether only current brokers have responded; a stale broker might not
+ *     know a changelog
  */
 public record StatefulInputs(
     Admin admin,
@@ -29,7 +30,7 @@ public record StatefulInputs(
     BooleanSupplier areResponsesCurrent,
     Consumer<TopicWarning> warnings) {
 
-  /** The managed topics, without those that lack partitions and must not get them now. */
+  /** The managed topics, except those that have too few partitions but must not get more now. */
   public List<RequiredTopic> topicsToProvision(
       List<RequiredTopic> managed,
       Collection<PipelinePollConfig> pipelines,
@@ -60,14 +61,16 @@ public record StatefulInputs(
           } else if (mayBeStale
               || !AdminErrorClassifier.isMissingTopic(failure.get())
                   && !AdminErrorClassifier.isNotAuthorized(failure.get())) {
-            // The next poll asks again.
+            // It is unknown whether the changelog exists, so check again in the next poll.
             unchanged.addAll(growing.get(input));
           }
         });
     return managed.stream().filter(topic -> !unchanged.contains(topic)).toList();
   }
 
-  /** The changelogs that the custom stages would have for these topics. */
+  /**
+   * Maps the changelog names that the custom stages would use for these topics to the input topic.
+   */
   private static Map<String, String> inputsByChangelog(
       Collection<PipelinePollConfig> pipelines, Set<String> topics) {
     var inputs = new HashMap<String, String>();

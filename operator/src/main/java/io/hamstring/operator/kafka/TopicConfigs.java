@@ -15,7 +15,7 @@ public final class TopicConfigs {
 
   static final String RETENTION = "retention.ms";
 
-  /** The retention of a topic that keeps records for ever. */
+  /** The retention of a topic that keeps records forever. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   private TopicConfigs() {}
@@ -34,7 +34,10 @@ public final class TopicConfigs {
     return new ConfigResource(ConfigResource.Type.TOPIC, topic);
   }
 
-  /** How long the topic keeps records. One that is only compacted ignores its retention.ms. */
+  /**
+   * How long the topic keeps records. A topic that is only compacted ignores its {@code
+   * retention.ms}.
+   */
   public static Optional<Long> retentionMillis(Config config) {
     if (text(config, "cleanup.policy").strip().equals("compact")) {
       return Optional.of(UNLIMITED);
@@ -53,7 +56,7 @@ public final class TopicConfigs {
         .map(name -> name + "=" + text(config, name));
   }
 
-  /** Empty if the broker sent no number. */
+  /** The numeric value of a setting; empty if the broker returned none. */
   public static Optional<Long> number(Config config, String name) {
     try {
       return Optional.of(Long.parseLong(text(config, name)));

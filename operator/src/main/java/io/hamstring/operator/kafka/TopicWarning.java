@@ -3,7 +3,7 @@ package io.hamstring.operator.kafka;
 import io.hamstring.operator.spec.RequiredTopic;
 
 /**
- * A topic is usable, but not as the spec describes it.
+ * A warning that a topic is usable, but differs from the spec.
  *
  * @param text what follows the names of the topics in the message
  */

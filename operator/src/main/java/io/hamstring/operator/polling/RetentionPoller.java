@@ -25,8 +25,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads how long topics keep records, and where their old records end. Each poll asks for a limited
- * number of topics. One poll at a time uses it.
+ * Reads each topic's retention time, and the offset below which records are close to expiring. Each
+ * poll covers a limited number of topics. Used by one poll at a time.
  */
 final class RetentionPoller {
 
@@ -42,9 +42,9 @@ final class RetentionPoller {
   private final Map<TopicPartition, Long> firstYoungOffsets = new HashMap<>();
 
   /**
-   * Refreshes the topics that have waited longest.
+   * Refreshes the topics that were read least recently.
    *
-   * @param lagging the log ends of the partitions in which records wait
+   * @param lagging the log end offsets of the partitions that have lag
    */
   CompletableFuture<Void> poll(
       Admin admin, Set<String> topics, Map<TopicPartition, Long> lagging, Instant now) {

@@ -18,13 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Notifies each pipeline of what happened to its topics and offsets. One poll at a time uses it.
+ * Notifies each pipeline of what happened to its topics and offsets. Used by one poll at a time.
  */
 final class TopicChangeNotifier {
 
   private static final int MAX_NAMES = 3;
 
-  /** A restarted operator does not repeat older news. */
+  /**
+   * The maximum age of a reported change, so that a restarted operator does not repeat old Events.
+   */
   private static final Duration RECENT = Duration.ofMinutes(10);
 
   private record Notification(PipelineKey pipeline, String reason, String message) {}
@@ -50,7 +52,10 @@ final class TopicChangeNotifier {
         increase);
   }
 
-  /** A misspelled input looks like one that is not in use yet. */
+  /**
+   * Reports created input topics that no stage writes to, because a misspelled input looks like one
+   * that is not in use yet.
+   */
   void topicsCreated(Collection<PipelinePollConfig> pipelines, Set<String> created) {
     for (var pipeline : pipelines) {
       pipeline.stages().stream()
@@ -64,7 +69,10 @@ final class TopicChangeNotifier {
     }
   }
 
-  /** Combines equal warnings of a pipeline, and leaves out those of the previous poll. */
+  /**
+   * Reports topic warnings. Identical warnings within a pipeline are combined, and those from the
+   * previous poll are omitted.
+   */
   void warn(
       Collection<PipelinePollConfig> pipelines,
       List<TopicWarning> warnings,
@@ -119,7 +127,10 @@ final class TopicChangeNotifier {
         .map(text -> new Notification(pipeline.key(), "LookupTableNotCompacted", text));
   }
 
-  /** A store that was never written is expected to be empty, so it has no condition. */
+  /**
+   * Reports stores that started empty and had never been written. That is expected, so it results
+   * in an Event instead of a condition.
+   */
   private Stream<Notification> emptyStores(StageKey stage) {
     return store.of(stage).stream()
         .flatMap(window -> window.latest().stateLossesWithin(RECENT))
@@ -138,7 +149,10 @@ final class TopicChangeNotifier {
                             loss.detail())));
   }
 
-  /** An exact move and a failover look the same, so this has no condition. */
+  /**
+   * Reports offsets that were copied from another Kafka cluster. An exact migration and a failover
+   * look the same, so this results in an Event instead of a condition.
+   */
   private Stream<Notification> copiedOffsets(StageKey stage) {
     return store.of(stage).stream()
         .flatMap(

@@ -66,7 +66,8 @@ public record StagePod(
   }
 
   /**
-   * Whether stopping it may leave records waiting. A worker that does not answer may be working.
+   * Whether the worker may be committing records, so that stopping it could leave records
+   * unprocessed. A worker that does not respond may still be working.
    */
   public boolean mayCommit() {
     return isReady()

@@ -55,23 +55,23 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
         || kind == Kind.TABLE_LOADING;
   }
 
-  /** The kinds differ in what may end the problem. */
+  /** The kinds differ in what can resolve the problem. */
   public enum Kind {
-    /** There is no error, as while an image is pulled. */
+    /** There is no error yet, for example while an image is being pulled. */
     SLOW,
     /** No node matches the pod, as with an empty node pool. Stopping another pod does not help. */
     NO_NODE,
-    /** It may end when another pod of the stage stops. */
+    /** There is no capacity for the pod. Stopping another pod of the stage may free some. */
     NO_ROOM,
     /** The worker runs, and is loading a lookup table. This has no time limit. */
     TABLE_LOADING,
     /** The topic of a lookup table is missing, or the worker is not authorized to read it. */
     TABLE_INACCESSIBLE,
-    /** It may end by itself, as with the next attempt to pull. */
+    /** The error may clear by itself, for example on the next image pull attempt. */
     ERROR,
-    /** Only another version ends it. */
+    /** Only a different version can fix the problem. */
     INVALID,
-    /** A container has ended several times. */
+    /** A container has terminated several times. */
     CRASHING
   }
 }

@@ -36,7 +36,9 @@ public record WorkerStateMemory(
                     worker.memoryLimit()));
   }
 
-  /** The fullest of the workers that report their unexpired entries. */
+  /**
+   * Of the workers that report their unexpired state size, the one with the fullest state memory.
+   */
   public static Optional<WorkerStateMemory> fullestIn(StageObservation stage) {
     return in(stage)
         .filter(worker -> worker.usage.isPresent())
@@ -82,7 +84,7 @@ public record WorkerStateMemory(
     return stage.workers().stream().flatMap(worker -> of(worker).stream());
   }
 
-  /** The unexpired entries, or an upper bound for an older worker. */
+  /** The size of the unexpired entries, or an upper bound for an older worker. */
   public long usedBytes() {
     return usage.map(StateUsage::unexpiredBytes).orElse(totalBytes);
   }

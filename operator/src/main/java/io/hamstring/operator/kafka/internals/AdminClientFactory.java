@@ -25,8 +25,8 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
- * Assembles admin clients from Kafka's parts, because no setting gives them a host resolver or
- * limits the size of a response.
+ * Assembles admin clients from Kafka's internal classes, because no setting gives them a host
+ * resolver or limits the size of a response.
  *
  * <p>{@code KafkaInternalsTest} says what to check when Kafka is upgraded.
  */
@@ -147,7 +147,10 @@ public final class AdminClientFactory {
             .orElseGet(() -> super.leastLoadedNode(now));
       }
 
-      /** A login outlasts the call that has started it, and serves the next one. */
+      /**
+       * Keeps a connection that is still authenticating, even after the call that opened it has
+       * timed out, so that the next call can use it.
+       */
       @Override
       public void disconnect(String node) {
         if (!selector.isLoggingIn(node)) {

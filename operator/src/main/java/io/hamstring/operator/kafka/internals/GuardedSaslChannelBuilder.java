@@ -62,7 +62,7 @@ final class GuardedSaslChannelBuilder extends SaslChannelBuilder {
     return super.buildClientAuthenticator(configs, handler, id, host, principal, checked, subject);
   }
 
-  /** The client reads each size into a buffer of four bytes. No response is that short. */
+  /** Recognizes a size prefix by its four-byte buffer. No response body is that short. */
   private record SizeCheck(TransportLayer transport, GuardedMemoryPool guard)
       implements InvocationHandler {
 

@@ -7,6 +7,6 @@ import java.net.UnknownHostException;
 @FunctionalInterface
 public interface HostLookup {
 
-  /** All addresses; at least one. */
+  /** Returns all addresses of the host, of which there is at least one. */
   InetAddress[] resolve(String host) throws UnknownHostException;
 }

@@ -8,10 +8,11 @@ import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.NodeApiVersions;
 
 /**
- * Lets clients share equal lists of the requests that a broker supports. Each client still asks
- * each broker itself. A list takes 12 KB for each connection.
+ * Lets clients share identical lists of a broker's supported API versions, which otherwise take 12
+ * KB per connection. Each client still queries each broker itself.
  *
- * <p>The epoch of the features does not count. It grows all the time, and only producers use it.
+ * <p>The finalized features epoch is not compared, because it grows constantly and only producers
+ * use it.
  */
 final class SharedApiVersions extends ApiVersions {
 
