@@ -25,11 +25,12 @@ import java.util.stream.Stream;
  */
 record AnnotationValidator(PipelineAnnotations annotations, Optional<Pipeline> pipeline) {
 
-  // Annotations can be larger than the condition message that reports them.
+  // Limits the warnings, because annotations can be larger than the condition message that reports
+  // them.
   private static final int MAX_WARNINGS = 10;
   private static final int MAX_QUOTED_LENGTH = 80;
 
-  /** Values that suggest that the annotation was mistaken for a switch. */
+  /** Values that suggest that the annotation was mistaken for a boolean flag. */
   private static final Set<String> SWITCH_VALUES = Set.of("true", "false", "*");
 
   List<SpecProblem> warnings() {

@@ -22,7 +22,10 @@ final class BuiltInStageSettings {
 
   private BuiltInStageSettings() {}
 
-  /** The same resolution, or the problems of its stages' settings. */
+  /**
+   * Returns the resolution with any sidecar warnings added, or an invalid resolution if a stage's
+   * settings have problems.
+   */
   static SpecResolution check(SpecResolution resolution) {
     var problems =
         resolution.pipeline().stream()
@@ -48,8 +51,8 @@ final class BuiltInStageSettings {
   }
 
   /**
-   * These are only warnings, because such a pipeline can be running: with its previous workers, or
-   * with an image of another release.
+   * Invalid sidecar settings are only warnings, because the pipeline can still be running, either
+   * with its previous workers or with an image of another release.
    */
   private static List<SpecProblem> sidecarWarnings(PipelineStage stage) {
     var settings = stage.settings().stage();
@@ -69,7 +72,8 @@ final class BuiltInStageSettings {
   }
 
   /**
-   * An image of the user's may be of another release, with other settings. Its trial checks them.
+   * A custom image may be based on another release with different settings, so its canary trial
+   * checks them instead.
    */
   private static boolean runsBuiltInCode(PipelineStage stage) {
     var settings = stage.settings().stage();

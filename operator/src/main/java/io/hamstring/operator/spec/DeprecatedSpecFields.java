@@ -7,7 +7,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineCrd;
 import java.util.List;
 
 /**
- * Replaces the deprecated fields of a spec by their successors, and warns about each. The API
+ * Replaces the deprecated fields of a spec with their successors, and warns about each. The API
  * server fills in defaults, so a deprecated field wins over a successor that holds its default.
  */
 record DeprecatedSpecFields(ObjectNode spec, ProblemCollector problems) {

@@ -3,14 +3,17 @@ package io.hamstring.operator.spec;
 import java.util.Optional;
 
 /**
- * The entry of {@link PipelineAnnotations#DROP_RECORDS} for one stage. It serves one edit, so that
- * a forgotten annotation loses no records.
+ * The entry of {@link PipelineAnnotations#DROP_RECORDS} for one stage. It applies to only one edit,
+ * so that a forgotten annotation loses no records.
  *
- * @param text the stage's name, which {@code @} and a token may follow
+ * @param text the stage's name, optionally followed by {@code @} and a token
  */
 public record DropRecordsEntry(String stage, String text) {
 
-  /** Annotation of a Deployment: the entry that has served an edit, or is older than the stage. */
+  /**
+   * Deployment annotation that stores the entry that an edit has already used, or that predates the
+   * stage.
+   */
   public static final String USED = "hamstring.io/drop-records-used";
 
   /** The last entry that names this stage. */
@@ -21,14 +24,17 @@ public record DropRecordsEntry(String stage, String text) {
         .map(text -> new DropRecordsEntry(stage, text));
   }
 
-  /** The warning while no edit has needed the entry. */
+  /** The warning shown while no edit has used the entry. */
   public String unusedWarning() {
     return ("annotation %s: the next edit that removes the stage '%s' or changes its input discards"
             + " its unprocessed records; remove the annotation unless this is intended")
         .formatted(PipelineAnnotations.DROP_RECORDS, stage);
   }
 
-  /** The warning while records wait although the entry names their stage. */
+  /**
+   * The warning shown while a stage's unprocessed records are kept because its entry was already
+   * used.
+   */
   public String usedWarning() {
     return ("annotation %s: '%s' belongs to an earlier edit, so the waiting records are processed; to"
             + " discard them, change it to %s@<a new token>")

@@ -29,12 +29,14 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
   private static final String FIELD = "spec.schemaRegistry";
   private static final int MAX_PORT = 65_535;
 
-  /** The group is the port. Java's HTTP client refuses other characters in a host name. */
+  /**
+   * The capturing group is the port. Java's HTTP client rejects other characters in a host name.
+   */
   private static final Pattern URL =
       Pattern.compile(
           "https?://(?:[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(?::(\\d{1,5}))?(?:/[\\w.~%/:@+=-]*)?");
 
-  /** Checks what concerns the whole pipeline. */
+  /** Validates the pipeline-wide schema registry settings. */
   void validate() {
     if (registry == null) {
       return;
@@ -50,7 +52,10 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
     graph.nodes().forEach(this::warnOfOtherFormats);
   }
 
-  /** The settings of a stage. Only a stage that uses the registry gets its files. */
+  /**
+   * Resolves a stage's format settings. Only a stage that uses the registry gets the registry's
+   * Secret files.
+   */
   FormatSettings resolve(Node node, SecretFiles files) {
     if (!usesRegistry(node)) {
       return FormatSettings.NONE;
@@ -123,7 +128,10 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
     }
   }
 
-  /** These are only warnings, because a stage may have its own serializer. */
+  /**
+   * Warns if a writer and a reader of a topic disagree on its format. This is not an error, because
+   * a stage may have its own serializer.
+   */
   private void warnOfOtherFormats(Node writer) {
     var outputs = outputs(writer);
     for (var reader : graph.nodes()) {
@@ -196,7 +204,10 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
     return outputs;
   }
 
-  /** The name of a following stage stands for the topic to it. */
+  /**
+   * The writer's output topics by name. The name of a downstream stage stands for the topic between
+   * the two stages.
+   */
   private Map<String, String> topicsByName(Node writer) {
     var topics = new LinkedHashMap<String, String>();
     graph.nodes().stream()

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The namespaces and brokers for which the operator may use an identity of its own.
+ * The namespaces and brokers for which the operator is allowed to use its own identity.
  *
  * @param bootstrapServers each as host:port; a pipeline may name some or all of them
  */

@@ -11,7 +11,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 /** The operator's Jackson mappers. They are shared, so never change their settings. */
 public final class Mappers {
 
-  /** Has Jackson's defaults. */
+  /** A JSON mapper with Jackson's default settings. */
   public static final ObjectMapper JSON = new JsonMapper();
 
   /** Reads and writes the workers' settings. Its output is part of a stage's version. */
@@ -23,7 +23,9 @@ public final class Mappers {
 
   private Mappers() {}
 
-  /** Begins a mapper for what other releases also write and read. Times are ISO 8601 texts. */
+  /**
+   * Returns a builder for JSON that other releases also read and write. Times are ISO 8601 strings.
+   */
   public static JsonMapper.Builder acrossReleases() {
     return JsonMapper.builder()
         .addModule(new JavaTimeModule())

@@ -66,7 +66,9 @@ public record PipelinePolicy(
     }
   }
 
-  /** The same resolution, or an invalid one that names all that this policy forbids. */
+  /**
+   * Returns the resolution unchanged, or an invalid one that lists every violation of this policy.
+   */
   public SpecResolution check(SpecResolution resolution) {
     if (resolution.pipeline().isEmpty()) {
       return resolution;
@@ -96,7 +98,9 @@ public record PipelinePolicy(
         : resolution;
   }
 
-  /** Whether the operator may send the credentials that the pipeline names to its brokers. */
+  /**
+   * Whether the operator is allowed to send the credentials that the pipeline names to its brokers.
+   */
   public boolean allowsKafkaAccess(Pipeline pipeline) {
     return allowsAwsIdentity(pipeline) && allowsTokenFile(pipeline);
   }
@@ -131,7 +135,10 @@ public record PipelinePolicy(
         .toList();
   }
 
-  /** Kafka compares allowed URLs as text, so it refuses other spellings of a bound path. */
+  /**
+   * The bindings of a token URL. An exact match suffices, because Kafka compares allowed URLs as
+   * text and so rejects other spellings of a bound path.
+   */
   private List<TokenFileBinding> bindingsOf(String url) {
     return tokenFiles.stream().filter(binding -> url.equals("file://" + binding.path())).toList();
   }

@@ -123,7 +123,7 @@ public record PodRestrictions(
     }
   }
 
-  /** Whether a setting is known to keep the pod security standard "restricted". */
+  /** Whether a setting is known to comply with the "restricted" Pod Security Standard. */
   private static boolean isRestricted(String name, JsonNode value) {
     return switch (name) {
       case "fsGroup",

@@ -30,7 +30,7 @@ import java.util.function.Function;
 /** Parses and checks the pod settings in a spec. */
 final class PodTemplateParser {
 
-  /** Parsing a number takes quadratic time. */
+  /** Limits the length of a quantity, because parsing a number takes quadratic time. */
   private static final int MAX_QUANTITY_LENGTH = 100;
 
   private static final ObjectMapper STRICT =
@@ -72,14 +72,14 @@ final class PodTemplateParser {
         new Reader(stage.path() + ".processor.container", problems).sidecar(stage.spec().processor);
     var ofAll = tree(common);
     var own = tree(stage.spec().template);
-    // Both are checked on their own, so that a problem names the template that contains it.
+    // Validate each template separately, so that a problem names the template that contains it.
     new Reader("spec.template", problems).check(ofAll);
     new Reader(stage.path() + ".template", problems).check(own);
     return new Reader(stage.path(), new ProblemCollector())
         .read(WorkerPodOverrides.merge(ofAll, own), sidecar);
   }
 
-  /** The template may be null. */
+  /** The pod labels of a template, which may be null. */
   static Map<String, String> labelsOf(WorkerTemplate template) {
     return Reader.texts(tree(template).path("labels"));
   }
@@ -170,7 +170,7 @@ final class PodTemplateParser {
       var pod = read.pod();
       var worker = read.worker();
       var ours = Set.of(WorkerPodConstants.CONTAINER);
-      // The last variable of a name wins, as in a shell.
+      // Duplicate variables are allowed: the last one wins, as in a shell.
       var variables = new LinkedHashSet<>(names(worker.getEnv(), EnvVar::getName));
       var paths = names(worker.getVolumeMounts(), VolumeMount::getMountPath);
       checkNames("labels", read.labels().keySet(), ReservedPodNames.LABELS, REMOVE);
@@ -188,7 +188,8 @@ final class PodTemplateParser {
     }
 
     /**
-     * Server-side apply refuses the whole object if one of its lists names something twice.
+     * Rejects reserved and duplicate names. Server-side apply rejects the whole object if one of
+     * its lists contains a name twice.
      *
      * @param ours names that the operator sets
      */

@@ -25,7 +25,7 @@ public record ReplayRequest(
     offsets = List.copyOf(offsets);
   }
 
-  /** A short hash of what the request does. It is stored, so its form must stay. */
+  /** A short hash of what the request does. It is stored, so its format must not change. */
   public String fingerprint() {
     var positions =
         offsets.stream()
@@ -57,7 +57,9 @@ public record ReplayRequest(
       return id;
     }
 
-    /** Whether it decides about the state of partitions, and moves no offset. */
+    /**
+     * Whether the action decides what happens to the partitions' state, without moving any offset.
+     */
     public boolean isAboutState() {
       return this == KEEP_STATE || this == DISCARD_STATE;
     }
@@ -67,6 +69,6 @@ public record ReplayRequest(
     }
   }
 
-  /** The place of a record. */
+  /** The location of a record in Kafka. */
   public record Position(String topic, int partition, long offset) {}
 }

@@ -14,7 +14,7 @@ import java.util.List;
 /** Checks {@code spec.replays} as far as that is possible without Kafka. */
 record ReplayResolver(StageGraph graph, ProblemCollector problems) {
 
-  /** The requests; incomplete if there are problems. */
+  /** Returns the requests. The list is incomplete if any problem was reported. */
   List<ReplayRequest> resolve(List<ReplaySpec> written) {
     var requests = new ArrayList<ReplayRequest>();
     var stages = new HashSet<String>();

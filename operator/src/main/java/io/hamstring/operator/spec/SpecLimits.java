@@ -5,21 +5,30 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Finds what the API server stores in a free-form field, and operator or workers cannot read. */
+/**
+ * Finds values in free-form spec fields that the API server accepts, but that the operator or the
+ * workers cannot read.
+ */
 final class SpecLimits {
 
-  /** Jackson reads and writes 1,000 levels, and the objects around a spec need some of them. */
+  /**
+   * Jackson reads and writes at most 1,000 nesting levels, and the objects that enclose a spec use
+   * some of them.
+   */
   static final int MAX_LEVELS = 900;
 
   /**
-   * The workers' file indents each value by its level. Many deep values would fill the operator's
-   * memory with spaces, long before the API server refuses a ConfigMap of more than 1 MiB.
+   * The workers' YAML configuration indents each value by its nesting level. Many deep values would
+   * fill the operator's memory with spaces, long before the API server refuses a ConfigMap of more
+   * than 1 MiB.
    */
   private static final long MAX_SUM_OF_LEVELS = 4_000_000;
 
   private static final int MAX_KEY_BYTES = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
 
-  /** This many steps of a path lead to each free-form field. */
+  /**
+   * The number of path segments shown in a problem, which is enough to reach every free-form field.
+   */
   private static final int NAMED_LEVELS = 4;
 
   private static final int NAMED_KEY_LENGTH = 100;

@@ -15,7 +15,10 @@ final class StateMemoryResolver {
         : new StateMemory(stage.stateMemoryPercent);
   }
 
-  /** Without a limit in the spec, a LimitRange can set one, so the worker checks its heap too. */
+  /**
+   * Checks the percentage against the memory limit in the spec. If the spec has no limit, a
+   * LimitRange can still set one, so the worker also checks its heap.
+   */
   static void validate(
       StageGraph.Node node, WorkerPodOverrides template, ProblemCollector problems) {
     var share = resolve(node.spec());

@@ -9,14 +9,15 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Reads whatever the API server can store, because one unreadable object would stop the watch of
- * all others. {@link SpecLimits} reports a spec that goes too far.
+ * Reads any JSON that the API server can store, because one unreadable object would stop the watch
+ * for all other objects. {@link SpecLimits} reports a spec that exceeds the supported limits.
  */
 public final class StoredJson {
 
   /**
-   * The API server stores 10,000 levels, which overflow the stack when they are copied, compared or
-   * written. This is above the limit of a spec, so a spec that was cut is still invalid.
+   * The number of nesting levels that are kept. The API server stores up to 10,000, which overflow
+   * the stack when they are copied, compared or written. This value exceeds the limit for a spec,
+   * so a truncated spec is still invalid.
    */
   private static final int KEPT_LEVELS = SpecLimits.MAX_LEVELS + 50;
 
@@ -24,14 +25,14 @@ public final class StoredJson {
 
   private StoredJson() {}
 
-  /** Reads a request of the API server. */
+  /** Reads a request from the API server. */
   public static JsonNode read(byte[] json) throws IOException {
     var shallow = json.clone();
     blankDeepLevels(shallow);
     return MAPPER.readTree(shallow);
   }
 
-  /** A mapper without limits of length; the API server limits the size of a whole object. */
+  /** A mapper without length limits; the API server limits the size of a whole object. */
   public static ObjectMapper newMapper() {
     var factory =
         new JsonFactoryBuilder()
@@ -46,7 +47,7 @@ public final class StoredJson {
     return new ObjectMapper(factory);
   }
 
-  /** Overwrites the content of objects and arrays that lie too deep with spaces. */
+  /** Overwrites the content of too deeply nested objects and arrays with spaces. */
   public static void blankDeepLevels(byte[] json) {
     int level = 0;
     int deepFrom = 0;

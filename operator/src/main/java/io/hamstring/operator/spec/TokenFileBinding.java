@@ -3,7 +3,7 @@ package io.hamstring.operator.spec;
 import java.util.List;
 
 /**
- * Says which pipelines may use a token file in the operator's pod.
+ * Specifies which pipelines are allowed to use a token file in the operator's pod.
  *
  * @param bootstrapServers each as host:port; a pipeline may name some or all of them
  */

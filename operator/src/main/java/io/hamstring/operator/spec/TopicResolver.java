@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Lists the topics of a valid spec, and decides what the operator may do with each. */
+/** Lists the topics of a valid spec, and decides what the operator is allowed to do with each. */
 record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> config) {
 
   /**

@@ -1,6 +1,9 @@
 package io.hamstring.operator.validation;
 
-/** The operator cannot tell yet whether a pipeline may have its names. Ask again in seconds. */
+/**
+ * Thrown when the operator cannot yet tell whether a pipeline is allowed to claim its exclusive
+ * names. Retry after a few seconds.
+ */
 public final class ClaimUndecidedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -37,7 +37,10 @@ public final class PipelineResolver {
     this.roleTokens = roleTokens;
   }
 
-  /** Checks the spec alone. An unexpected error is a problem of this spec. */
+  /**
+   * Validates the spec without consulting the cluster. An unexpected exception is reported as a
+   * problem of this spec.
+   */
   public SpecResolution validate(HamstringPipeline resource) {
     return ErrorBoundary.call(
         ManagedPipelines.keyOf(resource),
@@ -55,7 +58,8 @@ public final class PipelineResolver {
   }
 
   /**
-   * Adds to the latest spec what the cluster knows.
+   * Completes the latest spec with its Secrets, and drops its standby workers if the role token key
+   * can be neither read nor created.
    *
    * @throws KubernetesClientException if the API server fails
    */
@@ -65,8 +69,8 @@ public final class PipelineResolver {
   }
 
   /**
-   * The pipeline that runs with an applied spec; empty if the operator lacks or may not use its
-   * credentials for Kafka.
+   * Resolves the pipeline that runs with an applied spec; empty if its Kafka credentials are
+   * missing or the operator is not allowed to use them.
    */
   public Optional<Pipeline> restore(
       HamstringPipeline resource, AppliedSpec applied, UnaryOperator<Pipeline> withDraining) {
@@ -86,7 +90,8 @@ public final class PipelineResolver {
   }
 
   /**
-   * Without an applied spec, the latest one serves if it has the stages and groups of the status.
+   * Restores the running pipeline if no applied spec is stored. The latest spec is used instead,
+   * provided that it contains all stages and groups that the status lists.
    */
   public Optional<Pipeline> restoreFromStatus(
       HamstringPipeline resource, UnaryOperator<Pipeline> withDraining) {
@@ -97,7 +102,10 @@ public final class PipelineResolver {
         .flatMap(latest -> ReportedStages.within(latest, resource));
   }
 
-  /** Supervision does not need the Secrets that only the workers read. */
+  /**
+   * Resolves the pipeline's Secrets, or only those of the operator if that fails. Supervision does
+   * not require the Secrets that only the workers read.
+   */
   private Optional<Pipeline> withAvailableSecrets(PipelineKey key, Pipeline pipeline) {
     return withSecrets(key, pipeline)
         .or(
@@ -114,7 +122,7 @@ public final class PipelineResolver {
     try {
       return roleTokens.withoutStandbyIfKeyMissing(valid(pipeline)).pipeline().orElseThrow();
     } catch (KubernetesClientException outage) {
-      // Polls and fencing do not need the key.
+      // Polling and fencing do not require the role token key.
       return pipeline;
     }
   }
@@ -123,12 +131,15 @@ public final class PipelineResolver {
     return SpecResolution.of(pipeline, List.of());
   }
 
-  /** The latest spec runs, so the Secrets of an earlier one no longer matter. */
+  /**
+   * Called once the latest spec is applied, after which the Secrets of the earlier spec no longer
+   * matter.
+   */
   public void onApplied(PipelineKey key) {
     secrets.forget(key, SpecVersion.APPLIED);
   }
 
-  /** Whether a Secret could not be read. No event reports when that changes. */
+  /** Whether a Secret could not be read. No watch event signals when that changes. */
   public boolean lacksSecret(PipelineKey key, SpecResolution latest, Pipeline running) {
     return secrets.hasForbiddenSecret(key)
         || roleTokens.isKeyMissing(latest)

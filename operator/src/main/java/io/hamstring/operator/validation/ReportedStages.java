@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stages that run according to a status without an applied spec, as earlier releases wrote it.
+ * Determines the running stages from a status that has no applied spec, as written by earlier
+ * releases.
  */
 final class ReportedStages {
 
@@ -26,7 +27,7 @@ final class ReportedStages {
     if (status == null || status.stages == null || AppliedSpec.isStoredIn(status)) {
       return List.of();
     }
-    // Those releases also list the stages of a pipeline that was paused from its creation on.
+    // Earlier releases also list the stages of a pipeline that has been paused since its creation.
     var hasWorkers =
         status.stages.stream()
             .anyMatch(stage -> stage.readyReplicas != null && stage.readyReplicas > 0);
@@ -44,7 +45,10 @@ final class ReportedStages {
     return !of(resource).isEmpty();
   }
 
-  /** The running stages of the latest spec; empty unless it has all of them with their groups. */
+  /**
+   * The latest spec reduced to the running stages; empty unless it contains all of them with the
+   * same consumer groups.
+   */
   static Optional<Pipeline> within(Pipeline latest, HamstringPipeline resource) {
     var reported = of(resource);
     var running =
@@ -60,7 +64,8 @@ final class ReportedStages {
   }
 
   /**
-   * Their Deployments, and their groups at the brokers of the latest spec, which may be invalid.
+   * The exclusive names of the running stages: their Deployments, and their consumer groups on the
+   * brokers of the latest spec, which may be invalid.
    */
   static Set<String> exclusiveNames(HamstringPipeline resource) {
     var names = new HashSet<String>();
@@ -70,7 +75,7 @@ final class ReportedStages {
     var metadata = resource.getMetadata();
     var identity = new PipelineIdentity(metadata.getNamespace(), metadata.getName(), "");
     for (var stage : of(resource)) {
-      // The smallest valid spec with these names.
+      // Build the smallest valid spec that has these names.
       var spec = JsonNodeFactory.instance.objectNode();
       spec.putObject("kafka")
           .put(

@@ -17,20 +17,24 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 
 /**
- * Keeps the {@link NameIndex} up to date with the stored pipelines, also in a replica that
- * reconciles none. It reads the changed ones before each lookup, so the informer never waits for
- * it. Thread-safe.
+ * Keeps the {@link NameIndex} in sync with the stored pipelines, even in an operator replica that
+ * reconciles none of them. Changed pipelines are indexed before each lookup, so the informer is
+ * never blocked. Thread-safe.
  */
 public final class StoredNames {
 
   private final NameIndex index;
   private final Function<PipelineKey, Optional<HamstringPipeline>> stored;
 
-  // Each change has a token of its own, so that one during a lookup is not lost.
+  // The pipelines to reindex. Each change has a unique token, so that a change during a lookup is
+  // not lost.
   private final ConcurrentMap<PipelineKey, Object> changes = new ConcurrentHashMap<>();
   private final ConcurrentMap<PipelineKey, Specs> indexed = new ConcurrentHashMap<>();
 
-  /** Most changes are new figures in the status, and leave both as they are. */
+  /**
+   * The hashes of a pipeline's latest and applied specs. Most changes only update figures in the
+   * status, and leave both hashes unchanged.
+   */
   private record Specs(String latestHash, Optional<String> appliedHash) {}
 
   public StoredNames(NameIndex index, Function<PipelineKey, Optional<HamstringPipeline>> stored) {
@@ -38,7 +42,7 @@ public final class StoredNames {
     this.stored = stored;
   }
 
-  /** The pipeline was created, changed or deleted. Returns at once. */
+  /** Called when a pipeline is created, changed or deleted. Does not block. */
   public void onChanged(PipelineKey pipeline) {
     changes.put(pipeline, new Object());
   }
@@ -84,7 +88,7 @@ public final class StoredNames {
     return specs;
   }
 
-  /** None if the spec is invalid. */
+  /** The exclusive names in the resource's spec; empty if the spec is invalid. */
   static Set<String> namesIn(HamstringPipeline resource) {
     return SpecResolver.resolve(resource)
         .pipeline()

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Finds claims among all stored pipelines, also those that are not reconciled yet. Unlike a start,
- * new partitions cannot be undone, so a neighbour's silent Kafka leaves a claim unknown for any
- * time.
+ * Finds topic claims among all stored pipelines, including those that are not reconciled yet.
+ * Unlike starting a pipeline, adding partitions cannot be undone, so a claim stays unknown
+ * indefinitely while another claimant's Kafka cluster does not respond.
  *
  * @param hasAllPipelines whether the operator's cache has the pipelines of all watched namespaces
  */
@@ -32,7 +32,8 @@ public record TopicClaimFinder(
       return Claim.CLAIMED;
     }
     var areElsewhere = theirClusters.stream().allMatch(id -> id.isPresent() && clusterId != null);
-    // An operator that has begun to stop meanwhile has emptied its cache.
+    // Check again, because an operator that began to shut down in the meantime has emptied its
+    // cache.
     return areElsewhere && hasAllPipelines.getAsBoolean() ? Claim.NONE : Claim.UNKNOWN;
   }
 }
