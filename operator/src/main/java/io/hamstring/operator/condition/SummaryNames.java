@@ -1,6 +1,9 @@
 package io.hamstring.operator.condition;
 
-/** The types of the conditions that summarize a pipeline, and the reasons that others read. */
+/**
+ * The types of the conditions that summarize a pipeline, and those of their reasons that other code
+ * reads.
+ */
 public final class SummaryNames {
 
   public static final String READY = "Ready";

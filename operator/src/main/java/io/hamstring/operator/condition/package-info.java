@@ -1,6 +1,6 @@
 /**
- * Turns what each poll finds into the conditions of a pipeline. A problem of a stage lives like
- * this:
+ * Turns what each poll finds into the conditions of a pipeline. A stage's problem has this life
+ * cycle:
  *
  * <pre>
  *           a rule finds it             for raiseAfter
@@ -12,19 +12,19 @@
  *                                     for clearAfter
  * </pre>
  *
- * <p>Each poll passes three steps:
+ * <p>Each poll goes through three steps:
  *
  * <ol>
- *   <li>The rule of the symptom says what the evidence shows now. If it cannot tell yet, it answers
- *       with {@code keepsEarlier}. With {@code endedReasons}, such an answer or an unknown one
- *       still disproves single reasons.
- *   <li>{@code ProblemEnds} keeps an active problem that its rule no longer finds, until its
- *       waiting records have passed or the {@code EndEvidence} of its reason is there.
+ *   <li>The symptom's rule evaluates the current evidence. If it cannot decide yet, it returns
+ *       {@code keepsEarlier}. An undecided or unknown result can still rule out individual reasons
+ *       with {@code endedReasons}.
+ *   <li>{@code ProblemEnds} keeps an active problem that its rule no longer finds, until the stage
+ *       has moved past the blocking records or the {@code EndEvidence} for its reason is observed.
  *   <li>{@link ReportedCondition} reports a new status when it has lasted for its {@link
  *       DebounceTimes}. Missing evidence never ends a problem.
  * </ol>
  *
  * <p>{@link PipelineConditions} then reports the worst stage for each type. Active problems are
- * stored in the status, and a new operator continues with them as {@code restored}.
+ * stored in the status, and a new operator process resumes them as {@code restored}.
  */
 package io.hamstring.operator.condition;

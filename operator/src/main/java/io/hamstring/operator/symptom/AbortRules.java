@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The symptom of a stage that falls behind while it aborts transactions. Only the time since the
- * stage last kept up counts, so earlier aborts and a noisy lag raise nothing.
+ * stage last kept up counts, so earlier aborts and a fluctuating lag do not raise the symptom.
  */
 final class AbortRules {
 
@@ -18,11 +18,15 @@ final class AbortRules {
   private static final int MIN_ABORTS = 3;
 
   /**
-   * The longest time from the arrival of records to their commit with which a stage still keeps up.
+   * The longest delay between the arrival of records and their commit at which a stage still counts
+   * as keeping up.
    */
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
-  /** A leader change can cause a few refusals. This is also the delay of KafkaUnreachable. */
+  /**
+   * How long transactions must be refused, because a leader change can cause a few refusals. This
+   * equals the delay of the {@code KafkaUnreachable} condition.
+   */
   private static final Duration MIN_REFUSAL = Duration.ofSeconds(20);
 
   private AbortRules() {}
@@ -31,12 +35,15 @@ final class AbortRules {
     return refusedTransactions(evidence).orElseGet(() -> growingLag(evidence));
   }
 
-  /** Such a worker commits nothing, so the lag need not be seen to grow. */
+  /**
+   * The alert for workers whose transactions Kafka keeps refusing. They commit nothing, so the
+   * alert does not wait for the lag to grow.
+   */
   private static Optional<ObservedCondition> refusedTransactions(StageEvidence evidence) {
     long refused =
         evidence.freshReports().stream()
             .filter(evidence::isRefusedByKafka)
-            // If the abort is refused too, the recovery's cause is a lost producer.
+            // If Kafka also refuses the abort, the worker reports a lost producer as the cause.
             .flatMap(report -> WriteFailures.of(report, true).stream())
             .filter(failures -> failures.lasted().compareTo(MIN_REFUSAL) >= 0)
             .count();
@@ -93,7 +100,10 @@ final class AbortRules {
     return samples;
   }
 
-  /** Whether the stage has committed as much as had arrived at the sample before. */
+  /**
+   * Whether the stage has no lag, or has committed everything that had arrived by the previous
+   * sample.
+   */
   private static boolean keepsUp(List<StageSample> samples, int index) {
     var sample = samples.get(index);
     if (sample.lag().value() == 0 || index == 0) {

@@ -10,10 +10,15 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Chooses the cause of {@code DataLoss}, and describes a history that Kafka has lost. */
+/**
+ * Chooses the cause of {@code DataLoss}, and describes the records or offsets that Kafka has lost.
+ */
 final class DataLossRules {
 
-  /** A worker's report from this long before the operator saw a loss is about another one. */
+  /**
+   * A worker report that precedes the operator's detection of a loss by more than this describes a
+   * different loss.
+   */
   private static final Duration SAME_LOSS = Duration.ofMinutes(1);
 
   private DataLossRules() {}
@@ -42,8 +47,8 @@ final class DataLossRules {
   }
 
   /**
-   * The data loss of a stopped stage, if any. A lost history stays reported for as long as a user
-   * can still choose the stage's offsets.
+   * The data loss of a stopped stage, if any. A {@link HistoryLoss} stays reported for as long as a
+   * user can still set the stage's offsets before it resumes.
    */
   static Optional<ObservedCondition> whileStopped(StageEvidence evidence) {
     return evidence
@@ -115,8 +120,8 @@ final class DataLossRules {
   }
 
   /**
-   * The alert for lost offsets that workers report. Of several losses, its message prefers the
-   * latest one whose records can still be read.
+   * The alert for lost offsets that workers report. If there are several losses, the message
+   * prefers the latest one whose records can still be read.
    */
   private static Optional<ObservedCondition> reportedByWorkers(
       StageEvidence evidence, Instant since) {

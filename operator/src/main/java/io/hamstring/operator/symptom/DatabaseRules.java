@@ -40,8 +40,8 @@ final class DatabaseRules {
   }
 
   /**
-   * The alert for a database that is ahead of Kafka or behind it, because one of them has gone
-   * back.
+   * The alert for a database that is ahead of Kafka or behind it, because one of them was restored
+   * or has lost data.
    */
   static Optional<ObservedCondition> lostDeliveries(StageEvidence evidence) {
     return aheadOfKafka(evidence).or(() -> behindKafka(evidence));
@@ -86,8 +86,8 @@ final class DatabaseRules {
   }
 
   /**
-   * The alert for records that a SQL stage left out because its database has passed them. The count
-   * of filtered records shows this, because such a stage filters nothing else.
+   * The alert for records that a SQL stage skipped because its database is already past their
+   * offsets. The count of filtered records shows this, because such a stage filters nothing else.
    */
   static Optional<ObservedCondition> leftOut(StageEvidence evidence) {
     var window = evidence.thresholds().recordWindow();

@@ -1,18 +1,31 @@
 package io.hamstring.operator.symptom;
 
-/** What the operator must see before it ends a problem that its rule no longer finds. */
+/**
+ * The evidence that the operator requires before it clears a problem that its rule no longer
+ * detects.
+ */
 enum EndEvidence {
-  /** Nothing more: the rule says when it cannot tell, or it counts in a window that expires. */
+  /**
+   * No further evidence, because the rule reports when it cannot decide, or counts within a window
+   * that expires.
+   */
   RULE,
-  /** The workers are at work, because only then do they notice the problem. */
+  /**
+   * The workers are group members and are not failing, because only then can they notice the
+   * problem.
+   */
   AT_WORK,
   /** No worker is cut off from Kafka. */
   WRITES_SUCCEED,
-  /** A worker stays alive, or the stage has caught up although its workers keep dying. */
+  /**
+   * At least one worker stays alive, or the stage has caught up although its workers keep crashing.
+   */
   LASTING_PROGRESS,
   KAFKA_REACHED,
   LAG_KNOWN,
-  /** Each member is a worker, or the operator has watched the group for long enough. */
+  /**
+   * Every group member is a known worker, or the operator has observed the group for long enough.
+   */
   MEMBERS_KNOWN,
   /** The operator has watched for long enough, and knows the age of each open transaction. */
   TRANSACTIONS_KNOWN

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The symptom of a stage that processes its records more slowly than they arrive, or later than its
+ * The rules for a stage that processes its records more slowly than they arrive, or later than its
  * {@code maxWait} allows.
  */
 final class LagRules {
@@ -23,10 +23,12 @@ final class LagRules {
    */
   private static final int RECENT_PART = 5;
 
-  /** How many times the average traffic of the other partitions a hot partition exceeds. */
+  /**
+   * A partition is hot if its traffic exceeds the average of the other partitions by this factor.
+   */
   private static final int HOT_FACTOR = 3;
 
-  /** The share of its rate limit from which a worker counts as rate-limited. */
+  /** The fraction of its rate limit at which a worker counts as rate-limited. */
   private static final double NEAR_LIMIT = 0.8;
 
   private final StageEvidence evidence;
@@ -88,7 +90,10 @@ final class LagRules {
             : "add workers or speed up the stage if the backlog does not drain fast enough");
   }
 
-  /** Whether another condition reports the partition, which then must not cause a second alert. */
+  /**
+   * Whether the partition is blocked or stalled. Another condition reports that, so it must not
+   * cause a second alert.
+   */
   private boolean isBlocked(Partition partition) {
     var stalledSince = evidence.window().stalledSince().get(partition);
     return waits.containsKey(partition)
@@ -97,8 +102,8 @@ final class LagRules {
   }
 
   /**
-   * Partitions that are processed come first. One that stands still has a condition of its own, and
-   * must not hide their overload.
+   * Checks for a growing lag. Partitions that are still being processed take precedence, because a
+   * stalled partition has its own condition and must not hide their overload.
    */
   private ObservedCondition judgeGrowth(ObservedCondition active) {
     boolean waitsOnPurpose = pace.oldestFirst() && backlog.flow(window).hasLagShrunk();
@@ -147,7 +152,8 @@ final class LagRules {
 
   /**
    * Whether records have waited in the partition for the whole window, and its lag does not shrink.
-   * The later parts of the window count too, because a backlog can arrive early and drain since.
+   * The later parts of the window count too, because a backlog can arrive early in the window and
+   * be draining by now.
    */
   private boolean isBehind(Partition partition) {
     return hasWaited(partition, window)
@@ -215,13 +221,13 @@ final class LagRules {
             ProblemReason.SLOW_PROCESSING, "Each partition already has its own worker", speedUp());
   }
 
-  /** The fewest workers with which the busiest one has fewer partitions. */
+  /** The minimum worker count at which the busiest worker has fewer partitions than now. */
   private static long nextThatHelps(int partitions, long workers) {
     long fewer = workers == 0 ? partitions : (partitions - 1) / workers;
     return (partitions + fewer - 1) / fewer;
   }
 
-  /** Whether the worker that has this partition processes as much as it may. */
+  /** Whether the worker that owns this partition is at or near its rate limit. */
   private boolean isAtRateLimit(Partition partition) {
     double processed =
         evidence.freshReports().stream()

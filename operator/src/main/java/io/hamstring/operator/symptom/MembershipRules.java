@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The symptom of workers that die or lose their group membership again and again. */
+/** The rule for workers that repeatedly crash or lose their group membership. */
 final class MembershipRules {
 
   private MembershipRules() {}

@@ -52,7 +52,7 @@ final class OffsetRules {
 
   /**
    * Whether the partition had a committed offset before this jump. A new worker cannot know that,
-   * but the operator can.
+   * but the operator's history shows it.
    */
   private static boolean hadOffset(StageEvidence evidence, OffsetJump jump) {
     var known = evidence.window().offsets().known().get(partitionOf(jump));
@@ -65,8 +65,8 @@ final class OffsetRules {
   }
 
   /**
-   * The alert for records of another stage that Kafka deleted before this stage first read them.
-   * Other topics do not count, because that is normal for a new group there.
+   * The alert for an upstream stage's output that Kafka deleted before this stage first read it.
+   * External topics do not count, because it is normal for a new group to miss their old records.
    */
   static Optional<ObservedCondition> deletedBeforeFirstRead(StageEvidence evidence) {
     var jumps =
@@ -90,7 +90,8 @@ final class OffsetRules {
             (partition, offsets) -> {
               long gap =
                   offsets.logStart().distanceAbove(offsets.committed()).toOptional().orElse(0);
-              // A single offset may be a transaction marker. A worker reports it when it starts.
+              // A gap of one offset may be only a transaction marker. A worker reports it when it
+              // starts.
               if (offsets.committed().value() >= 0 && gap > 1) {
                 gaps.put(partition, gap);
               }

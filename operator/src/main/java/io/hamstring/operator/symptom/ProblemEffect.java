@@ -8,7 +8,7 @@ import static io.hamstring.operator.symptom.SymptomType.WORKERS_NOT_READY;
 
 import java.util.Set;
 
-/** The symptoms that a problem explains in its stage. */
+/** The other symptoms of the same stage that a problem explains. */
 enum ProblemEffect {
   NOTHING,
   LAG(FALLING_BEHIND),

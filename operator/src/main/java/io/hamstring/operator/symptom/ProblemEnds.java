@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps an active problem until there is evidence of its end. That a rule no longer finds it is not
- * enough, because a second fault or a restart can hide it.
+ * Keeps a problem active until there is evidence that it has ended. It is not enough that its rule
+ * no longer detects it, because a second fault or a restart can hide the problem.
  */
 record ProblemEnds(StageEvidence evidence) {
 
@@ -52,7 +52,10 @@ record ProblemEnds(StageEvidence evidence) {
     return evidence.window().backlog().hasCaughtUp(evidence.thresholds().alerts().outputSilence());
   }
 
-  /** Whether all active workers are at work, or those that are have all partitions. */
+  /**
+   * Whether all active workers are group members and not failing, or the workers that are own all
+   * partitions.
+   */
   private boolean workersAreAtWork() {
     var all =
         evidence.freshReports().stream().filter(one -> one.role() == WorkerRole.ACTIVE).toList();
@@ -120,7 +123,7 @@ record ProblemEnds(StageEvidence evidence) {
 
   /**
    * Whether the stage has committed past the record, or the log or the stage's inputs no longer
-   * have it.
+   * contain it.
    */
   private boolean hasPassed(WaitingRecord record) {
     if (evidence

@@ -48,9 +48,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The reasons of active problems: the condition of each, what it explains, and which evidence ends
- * it. The status can also have a reason of another release, which gets what all reasons of its
- * condition have in common.
+ * The reasons of active problems, each with its condition, the symptoms that it explains and the
+ * evidence that clears it. The status can also contain a reason from another release, which gets
+ * the properties that all reasons of its condition share.
  */
 public enum ProblemReason {
   WORKERS_DISCONNECTED("WorkersDisconnected", KAFKA_UNREACHABLE, STOPPED_WORKERS, RULE),
@@ -193,7 +193,7 @@ public enum ProblemReason {
      * The condition clears soon after the problem ends, because its advice is wrong from then on.
      */
     ENDS_PROMPTLY,
-    /** The chart has a separate alert for it. */
+    /** The Helm chart has a separate Prometheus alert for this reason. */
     OWN_ALERT;
 
     public boolean appliesTo(String reason) {
@@ -210,7 +210,7 @@ public enum ProblemReason {
     this.traits = Set.of(traits);
   }
 
-  /** The reason as the status has it. */
+  /** The reason as it appears in the status. */
   public String id() {
     return id;
   }
@@ -219,7 +219,10 @@ public enum ProblemReason {
     return type;
   }
 
-  /** Where the runbook explains it. A condition with several reasons lists each of them. */
+  /**
+   * The runbook section for this reason: the condition type, or the reason itself if the condition
+   * has several.
+   */
   String runbookSection() {
     return BY_TYPE.get(type).size() == 1 ? type.id() : id;
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings with which a stage lets records wait on purpose.
+ * The settings with which a stage deliberately delays records.
  *
  * @param batchTimeout how long an incomplete batch waits
  * @param maxRecordsPerSecond the limit of each worker, or 0
@@ -31,8 +31,8 @@ public record StagePace(
   }
 
   /**
-   * Reads these values from a worker's settings. They lack a batch timeout that only the stage's
-   * code sets.
+   * Reads these values from a worker's settings. A batch timeout that is set only in the stage's
+   * code is not included.
    */
   public static StagePace of(WorkerSettings settings, Optional<Duration> maxWait) {
     var stage = settings.stage();

@@ -98,7 +98,7 @@ final class StateRules {
 
   /**
    * The alert for unsafe settings of a changelog topic. It also uses the workers' warnings, because
-   * they may be allowed to read settings that the operator may not.
+   * the workers may be authorized to read topic settings when the operator is not.
    */
   private static Optional<ObservedCondition> unsafeSettings(StageEvidence evidence) {
     var found = evidence.latest().changelogs().settingsProblems();

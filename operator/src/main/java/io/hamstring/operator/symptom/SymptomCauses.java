@@ -5,10 +5,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Knows which symptoms follow from others, so that users read the cause first. */
+/**
+ * Determines which symptoms are consequences of others, so that users read the root cause first.
+ */
 public final class SymptomCauses {
 
-  /** These stop single partitions, which does not explain why the others are too slow. */
+  /**
+   * These symptoms block individual partitions, which does not explain why the other partitions are
+   * too slow.
+   */
   private static final Set<SymptomType> OF_SINGLE_PARTITIONS =
       Set.of(
           SymptomType.STATE_DEGRADED,
@@ -21,7 +26,7 @@ public final class SymptomCauses {
 
   /**
    * The worst active symptom that explains {@code type} and has no cause itself; empty if none
-   * does. A symptom that only says that records wait comes last.
+   * does. A symptom that only reports unprocessed records ranks last.
    */
   public static Optional<SymptomType> causeOf(
       SymptomType type, Map<SymptomType, ObservedCondition> active) {
@@ -39,21 +44,24 @@ public final class SymptomCauses {
                 .thenComparing(Comparator.naturalOrder()));
   }
 
-  /** Workers that are unready because of their aborts do not explain those aborts. */
+  /**
+   * Whether {@code cause} explains {@code other}, which then cannot be its cause. For example,
+   * workers that are not ready because of their aborts do not explain those aborts.
+   */
   private static boolean isConsequenceOf(
       SymptomType cause, SymptomType other, Map<SymptomType, ObservedCondition> active) {
     return active.containsKey(cause)
         && ProblemReason.explains(cause, active.get(cause).reason(), other);
   }
 
-  /** Whether records wait with this reason, even if the rest of the stage continues. */
+  /** Whether a problem with this reason blocks records, even if the rest of the stage continues. */
   public static boolean keepsRecordsWaiting(SymptomType type, String reason) {
     return ProblemReason.explains(type, reason, SymptomType.INPUT_WITHOUT_OUTPUT);
   }
 
   /**
    * Whether this symptom of {@code type} explains {@code other}. A symptom that stops a stage also
-   * explains those that only say that records wait.
+   * explains the symptoms that only report unprocessed records.
    */
   private static boolean explains(SymptomType type, ObservedCondition symptom, SymptomType other) {
     return ProblemReason.explains(type, symptom.reason(), other)

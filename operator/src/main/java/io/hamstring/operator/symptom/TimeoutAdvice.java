@@ -21,7 +21,7 @@ record TimeoutAdvice(StageEvidence evidence, String pod, TimedOutCall call) {
     return find(evidence, evidence.freshReports().stream());
   }
 
-  /** The timed-out call of one of these workers whose record is given up first. */
+  /** Among these workers' timed-out calls, the one whose record runs out of retries first. */
   static Optional<TimeoutAdvice> find(StageEvidence evidence, Stream<WorkerReport> reports) {
     return all(evidence, reports)
         .min(
@@ -44,7 +44,7 @@ record TimeoutAdvice(StageEvidence evidence, String pod, TimedOutCall call) {
                 .map(call -> new TimeoutAdvice(evidence, report.pod(), call)));
   }
 
-  /** Empty if the worker has had no slow call, or its release does not report them. */
+  /** The worker's slow calls; empty if it has had none, or its release does not report them. */
   static Optional<SlowCalls> slowCallsOf(StageEvidence evidence, WorkerReport report) {
     return evidence.latest().workers().stream()
         .filter(worker -> worker.report() == report)
@@ -99,8 +99,8 @@ record TimeoutAdvice(StageEvidence evidence, String pod, TimedOutCall call) {
   }
 
   /**
-   * A response timeout must stay below {@code maxPollInterval}, or the worker cancels the call
-   * first.
+   * The remedy. A response timeout must stay below {@code maxPollInterval}, or the worker cancels
+   * the call first.
    */
   String remedy() {
     return "increase %s%s%s or fix the hang"

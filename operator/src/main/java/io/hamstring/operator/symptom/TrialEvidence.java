@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a canary trial explains about the blocked partitions of a stage. */
+/** Determines which of a stage's blocked partitions are explained by a canary trial. */
 record TrialEvidence(StageEvidence evidence) {
 
-  /** No healthy trial blocks a partition for longer. */
+  /** The longest time for which a healthy trial can block a partition. */
   private static final Duration MAX_HOLD = TrialPolicy.MAX_DURATION.plusMinutes(1);
 
   boolean isRunning() {

@@ -5,13 +5,13 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A record at which a partition waits. Its JSON is part of {@code status.memory}. */
+/** A record that blocks a partition. It is stored as JSON in {@code status.memory}. */
 public record WaitingRecord(
     @JsonProperty(required = true) String topic, int partition, long offset) {
 
   /**
-   * The records at which these partitions wait. It leaves out those before the committed offset,
-   * because no commit would show that they have passed.
+   * The records that block these partitions. Records before the committed offset are omitted,
+   * because no commit would show that the stage has moved past them.
    */
   static List<WaitingRecord> in(Stream<PartitionReport> waiting) {
     return waiting

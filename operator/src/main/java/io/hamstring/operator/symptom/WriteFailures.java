@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The latest attempts of a worker, if they all failed for lack of an answer from Kafka. Between two
- * recoveries the worker looks healthy, while it waits for its next timeout. All of this comes from
- * one report, so a new leader knows it at its first poll.
+ * A worker's latest consecutive attempts, if they all failed because Kafka did not respond. Between
+ * two recoveries, the worker looks healthy while it waits for its next timeout. Everything is
+ * derived from one report, so a newly elected operator knows it after its first poll.
  *
  * @param detail the latest error
- * @param lasted since the first failure, by the worker's own clock
+ * @param lasted the time since the first failure, by the worker's own clock
  */
 record WriteFailures(String pod, String detail, Duration lasted) {
 
@@ -24,20 +24,23 @@ record WriteFailures(String pod, String detail, Duration lasted) {
       Set.of(FailureKind.TRANSPORT_LOST, FailureKind.COMMIT_IN_DOUBT);
 
   /**
-   * The longest pause between two failures that count as consecutive. It is longer than an attempt
-   * waits for its timeouts.
+   * The longest pause between two failures that count as consecutive. It exceeds the time that one
+   * attempt takes to time out.
    */
   private static final Duration MAX_ATTEMPT = Duration.ofSeconds(40);
 
   /**
-   * The failures in a report; empty unless the worker is recovering from such a failure, or tries
-   * again after at least two.
+   * The failures in a report; empty unless the worker is recovering from such a failure, or is
+   * retrying after at least two of them.
    */
   static Optional<WriteFailures> of(WorkerReport report) {
     return of(report, false);
   }
 
-  /** The same, for a caller that knows that Kafka is down or refuses the worker. */
+  /**
+   * Like {@link #of(WorkerReport)}, for a caller that knows whether Kafka is down or is refusing
+   * the worker.
+   */
   static Optional<WriteFailures> of(WorkerReport report, boolean isKafkaFailing) {
     var running = report.recovery();
     if (report.diagnostics().problem(WorkerProblem.Kind.TRANSACTION_NOT_ENDED).isPresent()
