@@ -9,14 +9,18 @@ import java.util.SortedMap;
  * How many records the proven workers had dead-lettered or skipped before a canary failed. Storing
  * the counts preserves this evidence across operator restarts.
  *
- * @param discards the count per process; null until the workers are observed
+ * @param discards the count per worker process; null until the workers are observed
  * @param discardedAt when a count last increased, or null
  */
 public record DiscardCounts(SortedMap<String, Long> discards, Instant discardedAt) {
 
   static final DiscardCounts UNOBSERVED = new DiscardCounts(null, null);
 
-  /** Each update rewrites the ConfigMap. Discards within this time therefore excuse a failure. */
+  /**
+   * The minimum time between updates of the stored counts, because each update rewrites the
+   * ConfigMap. As a result, discards up to this long before a canary failure also excuse that
+   * failure.
+   */
   private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(30);
 
   boolean areObserved() {

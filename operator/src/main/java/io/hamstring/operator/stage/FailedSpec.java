@@ -6,11 +6,11 @@ import java.util.Optional;
 
 /**
  * A spec that has failed on valid records. An upgrade, a restart or a Secret change gives it a new
- * version, but only an edit makes it another spec.
+ * version, but only an edit makes it a different spec.
  *
  * <p>After a Secret change, the old values may be revoked at any time, and this spec cannot be
  * trusted to take over. So the operator first rolls out a <em>renewal</em>: the proven pod template
- * with the new values. Once that is proven, the spec is retried next to it.
+ * with the new values. Once that is proven, the spec is retried alongside it.
  *
  * @param version the latest version of the spec
  * @param isSpecUnchanged as in the {@linkplain RolloutHistory.Trial trial} that failed
@@ -20,7 +20,7 @@ import java.util.Optional;
 public record FailedSpec(
     String version, Failure failure, boolean isSpecUnchanged, String renewal, boolean isRenewing) {
 
-  /** The value to remember, or null. Idempotent. */
+  /** Returns the failed spec to store in the history, or null. Idempotent. */
   static FailedSpec update(PlanningContext context) {
     var known = newlyFailed(context.history()).orElse(context.history().failedSpec());
     return known == null || !context.request().source().hasTemplate()
@@ -28,7 +28,10 @@ public record FailedSpec(
         : known.follow(context);
   }
 
-  /** If the Secrets differ from those of the proven workers, the spec may not be the cause. */
+  /**
+   * The spec that has just failed, if any. If its Secret values differ from those of the proven
+   * workers, the spec may not be the cause, so only a final failure counts.
+   */
   private static Optional<FailedSpec> newlyFailed(RolloutHistory history) {
     return Optional.ofNullable(history.trial())
         .filter(
@@ -64,7 +67,7 @@ public record FailedSpec(
     return with(request.version(), required.get(), !isSkipped);
   }
 
-  /** Whether the stage has this spec, possibly under a new version. */
+  /** Whether this spec is still the requested one, possibly under a new version. */
   private boolean isRequested(PlanningContext context) {
     var request = context.request();
     var trial = context.history().trial();
@@ -75,10 +78,13 @@ public record FailedSpec(
             && !request.version().equals(context.history().proven());
   }
 
-  /** The renewal, if the proven version's Secrets have changed and it still fits the stage. */
+  /**
+   * The version of the renewal, if the proven version's Secrets have changed and that version is
+   * still compatible with the stage's wiring and state.
+   */
   private Optional<String> requiredRenewal(PlanningContext context) {
     var history = context.history();
-    // The state that a renewal writes is that of the proven code.
+    // State that a renewal has written is compatible, because a renewal runs the proven code.
     var fitsState = isRenewing || history.trial() == null || !history.trial().hasWrittenState();
     return context
         .live()

@@ -1,17 +1,18 @@
 package io.hamstring.operator.stage;
 
 /**
- * What is known about the outputs of a stage's proven version; null if nothing is. A version that
- * drops every record is proven, because a filter may be meant, but it deserves one warning if the
- * version before had outputs.
+ * What is known about the output of a stage's proven version; null if nothing is. A version that
+ * drops every record still becomes proven, because the filtering may be intended, but it gets one
+ * warning if the previous version produced output.
  */
 public enum OutputHistory {
-  /** The version has an output for at least one input in ten. */
+  /** The version produces output for at least one in ten input records. */
   USUAL,
-  /** The version before had that, and this one has had no output yet. */
+  /** The previous version was {@link #USUAL}, and this version has produced no output yet. */
   AWAITED,
   /**
-   * The same after {@link #INPUTS_WITHOUT_OUTPUT} inputs. The warning is written with this step.
+   * There is still no output after {@link #INPUTS_WITHOUT_OUTPUT} inputs. Entering this state emits
+   * the warning.
    */
   MISSING;
 
@@ -19,18 +20,19 @@ public enum OutputHistory {
 
   private static final long INPUTS_PER_OUTPUT = 10;
 
-  /** Fewer inputs show no share. */
+  /** The minimum number of inputs for a meaningful output ratio. */
   private static final long MIN_INPUTS = 100;
 
-  /** The history when another version is proven. */
+  /** The initial history of a newly proven version. */
   static OutputHistory ofNextVersion(OutputHistory known) {
     return known == USUAL ? AWAITED : null;
   }
 
   /**
-   * The history to remember.
+   * Returns the history to store.
    *
-   * @param inputs committed by the running workers of the proven version since their start
+   * @param inputs the records that the proven version's running workers have committed since they
+   *     started
    */
   static OutputHistory next(OutputHistory known, long inputs, long outputs) {
     if (outputs == 0 && (known == AWAITED || known == MISSING)) {
@@ -39,7 +41,7 @@ public enum OutputHistory {
     if (inputs < MIN_INPUTS) {
       return known == USUAL ? USUAL : null;
     }
-    // Without this margin, a share near the limit would change the ConfigMap with each poll.
+    // Without this hysteresis, a ratio near the limit would change the ConfigMap on every poll.
     long limit = known == USUAL ? 2 * INPUTS_PER_OUTPUT : INPUTS_PER_OUTPUT;
     return outputs * limit >= inputs ? USUAL : null;
   }

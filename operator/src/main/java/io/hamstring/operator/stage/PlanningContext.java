@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The inputs of a plan, and the questions that the planner asks about them.
+ * The inputs to a stage's plan, and the predicates that the planner evaluates on them.
  *
- * @param replicas the number of pods that the plan has
- * @param hasTurn whether a rollout may start although nobody has edited the spec
+ * @param replicas the planned number of pods
+ * @param hasTurn whether the stage has a rollout slot, which lets a rollout start without a spec
+ *     edit
  */
 record PlanningContext(
     StageRequest request,
@@ -41,7 +42,7 @@ record PlanningContext(
     return history.trial() == null ? history.proven() : history.trial().version();
   }
 
-  /** The version that the Deployment gets. */
+  /** The version to apply to the Deployment. */
   String target() {
     if (history.state() == VersionState.ROLLED_BACK && history.predecessor() == null) {
       return history.proven();
@@ -63,8 +64,8 @@ record PlanningContext(
   }
 
   /**
-   * Whether the rollout of the wanted version may start now. It waits for its turn only if it
-   * replaces working pods and no user waits for it.
+   * Whether the rollout of the wanted version may start now. The rollout waits for a slot only if
+   * it replaces working pods and was not started by a spec edit.
    */
   boolean mayStart() {
     if (live.version().equals(wanted())) {
@@ -94,7 +95,10 @@ record PlanningContext(
         && !isWantedProven();
   }
 
-  /** Whether the retry of a failed spec would leave workers with the old Secret values. */
+  /**
+   * Whether the retry of a failed spec must wait, because some workers still run with the old
+   * Secret values.
+   */
   boolean awaitsRenewedWorkers() {
     return hasSpecFailed()
         && live.version().equals(history.proven())
@@ -106,7 +110,9 @@ record PlanningContext(
     return history.isOfFailedSpec(wanted());
   }
 
-  /** Whether the Deployment is known to have the Kafka, group and topics of the spec. */
+  /**
+   * Whether the Deployment is known to use the same brokers, consumer group and topics as the spec.
+   */
   boolean keepsWiring() {
     return live.deployment()
         .flatMap(LiveStage.Deployment::wiring)
@@ -162,7 +168,7 @@ record PlanningContext(
     return history.trial() != null && hasLasted(history.trial().brokenSince(), limits.broken());
   }
 
-  /** Why the proven version cannot come back; empty if it can. */
+  /** Why a rollback to the proven version is impossible; empty if it is possible. */
   Optional<String> obstacle() {
     if (live.fallback().isEmpty()) {
       return Optional.of("its pod template or its configuration no longer exists");
@@ -201,13 +207,16 @@ record PlanningContext(
         && (isProvenBroken() || live.fallback().isEmpty());
   }
 
-  /** Whether the proven version returns, and replaces a worker that must not stop before that. */
+  /**
+   * Whether a rollback is in progress while pods of another version may still be committing, so
+   * that they must keep running until the proven version replaces them.
+   */
   boolean returnsBesideWorkers() {
     return history.state() == VersionState.ROLLED_BACK
         && live.podsOtherThan(history.proven()).anyMatch(StagePod::mayCommit);
   }
 
-  /** Why pods of the proven version do not run. */
+  /** The problems that keep pods of the proven version from starting. */
   Stream<StartProblem> returnProblems() {
     var refusal =
         live.predecessor()
@@ -219,7 +228,10 @@ record PlanningContext(
         refusal.stream(), live.podsOf(history.proven()).flatMap(pod -> pod.problem().stream()));
   }
 
-  /** Whether this rollout has begun to stop an old worker first, and still has its reason. */
+  /**
+   * Whether this rollout has switched to stopping an old worker first, and any annotation that
+   * requested the switch is still set.
+   */
   boolean hasMadeRoom() {
     var room = history.room();
     return room != null
@@ -242,7 +254,7 @@ record PlanningContext(
     return startProblems().min(Comparator.comparing(StartProblem::since));
   }
 
-  /** A problem for which the operator has waited long enough. */
+  /** A start problem that has exceeded its time limit. */
   Optional<StartProblem> overdueProblem() {
     return startProblems().filter(this::isOverdue).max(Comparator.comparing(StartProblem::kind));
   }

@@ -5,11 +5,11 @@ import io.hamstring.operator.telemetry.LiveStage;
 import java.util.OptionalInt;
 
 /**
- * Decides how many pods a stage has.
+ * Decides a stage's replica count.
  *
- * <p>A Deployment that others scale keeps its current replicas in each apply, because the API
- * server would reset an abandoned field to 1. During a suspension, {@code
- * hamstring.io/replicas-before-none} keeps the number.
+ * <p>If a Deployment is scaled externally, each apply repeats its current replica count, because
+ * the API server would reset an omitted field to 1. While the stage is suspended, the {@code
+ * hamstring.io/replicas-before-none} annotation stores the count.
  */
 final class ReplicaPlanner {
 
@@ -22,7 +22,7 @@ final class ReplicaPlanner {
       return stop(request, live);
     }
     if (request.source() == StageRequest.Source.REMOVED) {
-      // Nobody else starts its workers, and the records would wait for ever.
+      // Nothing else starts a removed stage's workers, so its records would never be processed.
       return new Replicas(Math.max(1, setByOthers), live.replicas() == 0, OptionalInt.empty());
     }
     return new Replicas(
@@ -36,9 +36,9 @@ final class ReplicaPlanner {
   }
 
   /**
-   * The number of pods for a stage that something else scales. A renamed stage takes over its
-   * former number. A new or edited stage gets at least one active worker and its standby workers,
-   * but an edit leaves 0 unchanged.
+   * The replica count of an externally scaled stage. A renamed stage takes over its predecessor's
+   * count. A new or edited stage gets at least one active worker plus its standby workers, but an
+   * edit leaves a count of 0 unchanged.
    */
   private static int setByOthers(StageRequest request, LiveStage live) {
     int least = 1 + request.standby();

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What the spec, the autoscaler and replays ask of a stage.
+ * What the spec, the autoscaler and replays request for a stage.
  *
  * @param version hash of the pod template
- * @param replicas number of pods; empty if somebody else sets it
+ * @param replicas number of pods; empty if the stage is scaled externally
  * @param standby how many of the pods are standby workers
- * @param asksForSleep whether the autoscaler needs none of the replicas now
- * @param stoppedFor why a replay needs the stage without workers
+ * @param asksForSleep whether the autoscaler wants to scale the stage to zero
+ * @param stoppedFor why a replay requires the stage to be stopped
  * @param hasOpenReplay whether the spec asks for a replay that has not ended
  */
 public record StageRequest(
@@ -31,9 +31,9 @@ public record StageRequest(
     PipelineAnnotations annotations,
     Source source) {
 
-  /** Where the version comes from, which limits what the operator may change. */
+  /** Where the version comes from, which limits what the operator is allowed to change. */
   public enum Source {
-    /** Somebody has just edited the spec, and waits for the result. */
+    /** A user has just edited the spec, and is waiting for the result. */
     EDIT,
     /** The spec is as before. The version may be new because of an upgrade or a Secret. */
     SAME_SPEC,
@@ -41,7 +41,7 @@ public record StageRequest(
     EARLIER_SPEC,
     /** The stage was removed from the spec. */
     REMOVED,
-    /** The operator may change nothing. */
+    /** Reconciliation is paused, so the operator changes nothing. */
     PAUSED;
 
     /** Whether the operator has the pod template of the version. */

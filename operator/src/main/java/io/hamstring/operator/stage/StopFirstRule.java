@@ -5,8 +5,8 @@ import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StartProblem;
 
 /**
- * Decides how many old pods may stop before their replacements start, when the cluster has no room
- * for an additional pod.
+ * Decides how many old pods may stop before their replacements start, when the cluster has no
+ * capacity for an additional pod.
  */
 final class StopFirstRule {
 
@@ -14,8 +14,8 @@ final class StopFirstRule {
     NONE,
     ONE,
     /**
-     * All old pods may stop. With more replicas than room, a limit of one would let Kubernetes stop
-     * only a pod that never ran.
+     * All old pods may stop. If there are more replicas than the cluster has capacity for, a limit
+     * of one would let Kubernetes stop only a pod that never ran.
      */
     ALL
   }
@@ -55,7 +55,7 @@ final class StopFirstRule {
         ready == 0 && (context.history().trial() == null || context.isProvenBroken());
     var hasFailedOtherwise =
         context.failure().filter(one -> one.kind() != Failure.Kind.NO_ROOM).isPresent();
-    // Of several pods, Kubernetes stops those first that are not ready.
+    // Kubernetes stops the pods that are not ready first.
     var keepsOneReady = ready > 1 || ready == 1 && context.replicas() > 1;
     var problem = hasNothingToLose ? context.startProblem() : context.overdueProblem();
     return live.version().equals(context.wanted())
@@ -66,7 +66,7 @@ final class StopFirstRule {
 
   /**
    * Whether a pod may stop to make room for the proven version during a rollback. The rollback does
-   * not wait for workers that have committed nothing lately.
+   * not wait for workers that have committed nothing recently.
    */
   private static boolean mayStopForReturn(PlanningContext context) {
     var isIdle = areOthersIdle(context, context.history().proven());
@@ -85,8 +85,8 @@ final class StopFirstRule {
   }
 
   /**
-   * Whether no pod of another version has committed lately. It is false while Kafka is unreachable,
-   * because healthy workers then look idle too.
+   * Whether no pod of another version has committed recently. It is false while Kafka is
+   * unreachable, because healthy workers then look idle too.
    */
   private static boolean areOthersIdle(PlanningContext context, String version) {
     var lately = context.now().minus(context.limits().broken());

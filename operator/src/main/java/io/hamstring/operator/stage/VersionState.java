@@ -1,7 +1,7 @@
 package io.hamstring.operator.stage;
 
 /**
- * How far the version of the spec has come. {@link VersionTransitions} moves between the states.
+ * The rollout state of the version in the spec. {@link VersionTransitions} defines the transitions.
  */
 public enum VersionState {
   /** No worker of the stage has ever been ready, so there is nothing to protect. */
@@ -10,15 +10,12 @@ public enum VersionState {
   /** The version waits for its rollout, so the Deployment does not have it yet. */
   QUEUED,
   ON_TRIAL,
-  /**
-   * The version has failed. The Deployment still has it, and its workers try again from time to
-   * time.
-   */
+  /** The version has failed. The Deployment still has it, and its workers retry periodically. */
   FAILED,
   /** The version has failed, and the Deployment has the proven version again. */
   ROLLED_BACK;
 
-  /** Its name in the status, which stays stable. */
+  /** The stable name of this state in the status. */
   public String id() {
     return switch (this) {
       case FIRST -> "First";

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Asks the API server for what a proven version needs to run again. */
+/** Queries the API server for the objects that a rollback to the proven version depends on. */
 record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
 
   private static final List<String> SECRET_FIELDS = List.of("secret", "secretRef", "secretKeyRef");
@@ -39,7 +39,10 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
         .findFirst();
   }
 
-  /** The hash of the Secret values with which a new pod would start; empty if it could not. */
+  /**
+   * The hash of the Secret values with which a new pod would start; empty if the pod could not
+   * start.
+   */
   Optional<String> secretsHash(PipelineKey pipeline, PodTemplateSpec template) {
     return watcher.hashOfProven(pipeline, template.getSpec());
   }
@@ -54,7 +57,7 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
 
   /**
    * A Secret or ConfigMap without which the pods cannot start, and that is known not to exist. If
-   * the operator may not read one, only the new pod can show that it is missing.
+   * the operator is not allowed to read an object, only a new pod can reveal that it is missing.
    */
   Optional<String> missingObject(String namespace, PodTemplateSpec template) {
     var pod = PodTemplates.toTree(template).path("spec");

@@ -27,14 +27,14 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads from the operator's caches what runs for a stage and what is remembered about it. */
+/** Reads a stage's live state and stored rollout history from the operator's caches. */
 public record LiveStageReader(
     OwnedResourceCache objects,
     WorkerPodCache pods,
     TelemetryStore telemetry,
     TelemetryConfig config) {
 
-  /** The window in which the records that a stage gives up are counted. */
+  /** The window over which a stage's dead-lettered and skipped records are counted. */
   private static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
   Optional<StageDeployment> deploymentOf(Pipeline pipeline, String stage) {
@@ -55,7 +55,10 @@ public record LiveStageReader(
     return objects.settingsOf(namespace, template.getSpec()).map(Wiring::of);
   }
 
-  /** The name under which a stage had its group before, while that has the proven version. */
+  /**
+   * The former name of a renamed stage with the same consumer group, for as long as the former
+   * stage holds the proven version.
+   */
   Optional<String> predecessorOf(
       HamstringPipeline owner, Pipeline pipeline, PipelineStage stage, Instant now) {
     var names = pipeline.stages().stream().map(PipelineStage::name).toList();

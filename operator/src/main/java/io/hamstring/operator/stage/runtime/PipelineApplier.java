@@ -36,7 +36,7 @@ public record PipelineApplier(
     RoleTokenKeyStore roleTokens,
     ResourceApplier resourceApplier) {
 
-  /** The objects that the spec alone leads to. Draining stages have none. */
+  /** The objects derived from the spec alone. Draining stages have none. */
   public List<HasMetadata> desired(Pipeline pipeline, DrainPlanner drain) {
     var current =
         pipeline.with(pipeline.stages().stream().filter(stage -> !stage.isDraining()).toList());
@@ -89,7 +89,8 @@ public record PipelineApplier(
 
   /**
    * The names of the Deployments whose planned pods use the pipeline's default service account.
-   * This depends on the plan, because a rollback may restore another account than the spec has.
+   * This depends on the plan, because a rollback may restore a different account than the one in
+   * the spec.
    */
   private static Set<String> withDefaultAccount(
       HamstringPipeline owner, List<PlannedStage> stages) {
@@ -138,9 +139,10 @@ public record PipelineApplier(
   }
 
   /**
-   * The Deployment with the plan's pod template, strategy and replicas. If others set the replicas,
-   * it repeats their number, because a field that nobody applies any more changes to 1. It then has
-   * the resource version, so the API server refuses the write if they scale meanwhile.
+   * The Deployment with the plan's pod template, strategy and replicas. If the stage is scaled
+   * externally, the current replica count is repeated, because the API server would reset an
+   * omitted field to 1. The resource version is then set, so that the write is rejected if the
+   * Deployment was scaled in the meantime.
    */
   private static Deployment deployment(
       Deployment desired, PlannedStage planned, Optional<String> fallbackHash) {
@@ -207,8 +209,8 @@ public record PipelineApplier(
   }
 
   /**
-   * The decision for the Deployment of a predecessor. When that stops, it keeps its number of
-   * replicas in case the rename is undone.
+   * The decision for a predecessor's Deployment. When that Deployment is scaled to zero, its
+   * replica count is stored in case the rename is reverted.
    */
   private static DeploymentDecision ofPredecessor(StageDeployment live, int replicas) {
     var before = live.replicas() > 0 ? OptionalInt.of(live.replicas()) : live.replicasBeforeStop();

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs the {@link StagePlanner} for the stages of one pipeline: in each reconciliation, and again
- * after each poll to find out whether the next one is due. It decides nothing itself. One thread at
- * a time reconciles; any thread may call {@link #replan} and {@link #plans}.
+ * after each poll to find out whether another reconciliation is due. It decides nothing itself. One
+ * thread at a time reconciles; any thread may call {@link #replan} and {@link #plans}.
  */
 public final class PipelinePlanner {
 
@@ -52,7 +52,10 @@ public final class PipelinePlanner {
   private final AtomicReference<Latest> latest =
       new AtomicReference<>(new Latest(Map.of(), Map.of()));
 
-  /** What a plan needs from a reconciliation. A poll has the rest. */
+  /**
+   * The planning inputs that come from a reconciliation. The remaining inputs are refreshed after
+   * each poll.
+   */
   private record Inputs(
       Pipeline pipeline,
       PipelineStage stage,
@@ -102,7 +105,7 @@ public final class PipelinePlanner {
   /**
    * Plans all stages for a reconciliation.
    *
-   * @param desired the objects that the spec alone leads to
+   * @param desired the objects derived from the spec alone
    */
   public List<PlannedStage> plan(
       HamstringPipeline owner, Pipeline pipeline, List<HasMetadata> desired, Source source) {
@@ -142,7 +145,9 @@ public final class PipelinePlanner {
     return planned;
   }
 
-  /** Plans again with what runs now, and returns whether a Kubernetes object has to change. */
+  /**
+   * Plans again with the current live state, and returns whether a Kubernetes object has to change.
+   */
   public boolean replan() {
     var before = latest.get();
     var plans = new HashMap<String, StagePlan>();
@@ -156,13 +161,15 @@ public final class PipelinePlanner {
         && isDue;
   }
 
-  /** Whether the latest reconciliation was that of an edit. */
+  /** Whether the latest reconciliation handled a spec edit. */
   public boolean hasPlannedEdit() {
     return latest.get().reconciled().values().stream()
         .anyMatch(last -> last.inputs().source() == Source.EDIT);
   }
 
-  /** Whether a proven version lacks a Secret or ConfigMap. No event reports when that changes. */
+  /**
+   * Whether a proven version lacks a Secret or ConfigMap. No watch event signals when that changes.
+   */
   public boolean lacksObject() {
     return latest.get().reconciled().values().stream()
         .flatMap(last -> last.inputs().proven().stream())
@@ -202,7 +209,8 @@ public final class PipelinePlanner {
     }
     long ready = live.readyPodsOf(plan.version());
     if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
-      // The canary of a failed spec never becomes ready in an idle stage.
+      // The canary of a failed spec does not count as starting, because in an idle stage it never
+      // becomes ready.
       var isStarting =
           live.hasStartingCanary(plan.version()) && plan.forWorkers().failed().isEmpty();
       slots.occupy(key, ready, isStarting, now);

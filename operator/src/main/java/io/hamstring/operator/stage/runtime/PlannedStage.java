@@ -9,10 +9,11 @@ import java.util.Optional;
 /**
  * The plan of a stage with the objects that it refers to.
  *
- * @param template for the Deployment; empty if that keeps the one it has
- * @param fallback of the proven version, if it must be stored
+ * @param template the pod template for the Deployment; empty if the Deployment keeps its current
+ *     one
+ * @param fallback the pod template of the proven version, if it must be stored
  * @param live the Deployment on which the plan is based
- * @param outputWarning due once, before the plan is written
+ * @param outputWarning a missing-output warning to emit once, before the plan is written
  */
 public record PlannedStage(
     PipelineStage stage,

@@ -14,10 +14,10 @@ import io.hamstring.operator.spec.ReservedPodNames;
 import java.util.Optional;
 
 /**
- * Separates the version of a stage from what a pod template has only for a while. Each method
- * returns a copy.
+ * Separates the parts of a pod template that define a stage's version from temporary additions.
+ * Each method returns a copy.
  *
- * <p>A replay's dead letters are no part of the version, because a replay must neither prove a
+ * <p>A replay's dead letters are not part of the version, because a replay must neither prove a
  * version nor start a trial.
  */
 final class PodTemplates {
@@ -33,7 +33,7 @@ final class PodTemplates {
   }
 
   /**
-   * Adds the hash by which a pod tells its version.
+   * Adds the hash that identifies a pod's version.
    *
    * @param live the template of the stage's Deployment
    * @param outdated the proven version, if the values of its Secrets have changed
@@ -72,8 +72,8 @@ final class PodTemplates {
   }
 
   /**
-   * The proven template as a new version with other Secret values. Its hash does not depend on the
-   * defaults that the API server has added, so it is the same wherever the template was found.
+   * The proven template as a new version with different Secret values. Its hash does not depend on
+   * the defaults that the API server has added, so it is the same wherever the template was found.
    */
   static PodTemplateSpec renewed(PodTemplateSpec proven, String secretsHash) {
     var template = JSON.clone(proven);
@@ -108,7 +108,7 @@ final class PodTemplates {
         template.getMetadata().getAnnotations().get(PipelineAnnotations.RESTARTED));
   }
 
-  /** The same version, whose workers also process these dead letters. */
+  /** Returns a template of the same version whose workers also process these dead letters. */
   static PodTemplateSpec withDeadLetters(PodTemplateSpec version, DeadLetterRange range) {
     var template = JSON.clone(version);
     template.getMetadata().getAnnotations().put(ReservedPodNames.DEAD_LETTERS, range.encoded());

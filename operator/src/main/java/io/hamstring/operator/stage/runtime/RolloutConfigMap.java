@@ -13,30 +13,33 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The entries of a stage's ConfigMap {@code <name>.rollout}: what its workers must know, and what
- * the operator remembers.
+ * The entries of a stage's {@code <name>.rollout} ConfigMap: the rollout state for its workers, and
+ * the operator's stored history.
  *
- * <p>During a trial it has the proven pod template. The Deployment has a hash of that, because more
- * people may write ConfigMaps than Deployments. If the proven version's Secrets change, it names
- * that version as outdated: Kubernetes starts old pods with the new values, so they need a trial
- * too.
+ * <p>During a trial, the ConfigMap contains the proven pod template. The Deployment stores a hash
+ * of that template, because more users may be allowed to write ConfigMaps than Deployments. If the
+ * proven version's Secrets change, the ConfigMap marks that version as outdated: Kubernetes starts
+ * old pods with the new values, so they require a trial too.
  */
 record RolloutConfigMap(Map<String, String> entries) {
 
   /**
-   * Annotation of the Deployment: hash of the stored pod template. More people may write ConfigMaps
-   * than Deployments, and they must not choose what the operator runs.
+   * Deployment annotation with the hash of the stored pod template. More users may be allowed to
+   * write ConfigMaps than Deployments, and they must not be able to choose what the operator runs.
    */
   static final String FALLBACK_HASH = "hamstring.io/fallback-hash";
 
   private static final String HISTORY = "memory";
   private static final String FALLBACK = "fallback";
 
-  /** Entry of earlier releases: the version for whose rollout there was no room. */
+  /**
+   * An entry written by earlier releases: the version whose rollout had no capacity for a new pod.
+   */
   private static final String STOP_FIRST = "stop-first";
 
   /**
-   * The entries for a plan. Those of a stage at rest have only its version and its failure rate.
+   * The entries for a plan. Outside a rollout, they mainly hold the proven version and its failure
+   * rate.
    *
    * @param fallback the pod template of the proven version, while the Deployment may have another
    */
@@ -55,7 +58,7 @@ record RolloutConfigMap(Map<String, String> entries) {
   /**
    * The stored history of the stage; empty if nothing is stored.
    *
-   * @param liveVersion that of the Deployment, or empty
+   * @param liveVersion the Deployment's version, or empty
    */
   Optional<RolloutHistory> history(String liveVersion, Instant now) {
     var state = RolloutState.read(entry -> entries.getOrDefault(entry, ""));
@@ -93,7 +96,7 @@ record RolloutConfigMap(Map<String, String> entries) {
     return Optional.ofNullable(entries.get(FALLBACK)).map(ContentHash::of);
   }
 
-  /** The stored pod template, if it has this hash, which may be null. */
+  /** The stored pod template, if its hash equals {@code hash}, which may be null. */
   Optional<PodTemplateSpec> fallbackWith(String hash) {
     return fallbackHash()
         .filter(own -> own.equals(hash))

@@ -14,15 +14,15 @@ import java.util.Map;
 
 /**
  * Limits how many stages of all pipelines roll out at a time, because starting workers take CPU
- * from those that run. A rollout that makes no progress does not count. Thread-safe.
+ * from running workers. A rollout that makes no progress does not count. Thread-safe.
  */
 public final class RolloutSlots {
 
   private static final int MIN_SLOTS = 2;
 
   /**
-   * The number of rounds in which an upgrade of all stages should end. More stages get more slots,
-   * because they run on more nodes.
+   * The number of waves in which an upgrade of all stages should finish. More stages get more
+   * slots, because they run on more nodes.
    */
   private static final int MAX_ROUNDS = 10;
 
@@ -31,7 +31,7 @@ public final class RolloutSlots {
   private record Slot(long readyPods, Instant progressedAt) {}
 
   private final Table<PipelineKey, StageKey, Slot> slots = HashBasedTable.create();
-  // The slots that count; the one with the oldest progress comes first.
+  // The slots that count toward the limit, ordered by their last progress, the oldest first.
   private final Map<StageKey, Slot> active = new LinkedHashMap<>();
   private final Multiset<PipelineKey> stageCounts = HashMultiset.create();
 
@@ -39,7 +39,7 @@ public final class RolloutSlots {
     stageCounts.setCount(pipeline, stages);
   }
 
-  /** Whether the stage has a slot now. */
+  /** Acquires a slot if one is free, and returns whether the stage now holds one. */
   public synchronized boolean tryAcquire(StageKey stage, Instant now) {
     var oldestFirst = active.values().iterator();
     while (oldestFirst.hasNext() && !isActive(oldestFirst.next(), now)) {
@@ -63,9 +63,9 @@ public final class RolloutSlots {
   }
 
   /**
-   * Notes a rollout in progress, also one that did not have to wait for a slot. A starting canary
-   * counts as progress, because it is slowest when more rollouts would do most harm. The rest of
-   * its trial does not, so a long trial frees the slot.
+   * Records a rollout in progress, including one that did not have to wait for a slot. A starting
+   * canary counts as progress, because it starts slowest just when more rollouts would do the most
+   * harm. The rest of the trial does not count, so a long trial frees the slot.
    */
   public synchronized void occupy(StageKey stage, long readyPods, boolean isStarting, Instant now) {
     var old = slots.get(stage.pipeline(), stage);

@@ -5,10 +5,10 @@ import io.hamstring.operator.spec.ReservedPodNames;
 import java.util.regex.Pattern;
 
 /**
- * What a pod template says about the values of its Secrets. Values that come back get a new
- * revision, and so a new version, because a pod may have started with the ones in between.
+ * Identifies the Secret values of a pod template. Values that are changed back get a new revision,
+ * and therefore a new version, because a pod may have started with the values in between.
  *
- * @param hash of the values; empty if there are none
+ * @param hash the hash of the values; empty if there are none
  */
 record SecretsStamp(String hash, int revision) {
 
