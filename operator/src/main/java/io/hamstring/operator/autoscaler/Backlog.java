@@ -21,8 +21,11 @@ record Backlog(BacklogHistory history, List<Partition> partitions, Duration wind
     var behind =
         history.partitions().stream()
             .filter(candidates::contains)
-            .filter(one -> history.waitIn(one).compareTo(window.dividedBy(2)) >= 0)
-            .filter(one -> history.flowIn(one, history.waitIn(one).dividedBy(2)).processed() > 0)
+            .filter(partition -> history.waitIn(partition).compareTo(window.dividedBy(2)) >= 0)
+            .filter(
+                partition ->
+                    history.flowIn(partition, history.waitIn(partition).dividedBy(2)).processed()
+                        > 0)
             .toList();
     return new Backlog(history, behind, window);
   }
@@ -36,15 +39,16 @@ record Backlog(BacklogHistory history, List<Partition> partitions, Duration wind
         .map(history::waitIn)
         .max(Duration::compareTo)
         .map(wait -> Collections.min(List.of(wait, window)))
-        .filter(time -> processedWithin(one -> time) > 0)
+        .filter(time -> processedWithin(partition -> time) > 0)
         .filter(
-            time -> processedWithin(history::waitIn) > processedWithin(one -> time.dividedBy(2)))
+            time ->
+                processedWithin(history::waitIn) > processedWithin(partition -> time.dividedBy(2)))
         .map(history::flow);
   }
 
   private long processedWithin(Function<Partition, Duration> time) {
     return partitions.stream()
-        .mapToLong(one -> history.flowIn(one, time.apply(one)).processed())
+        .mapToLong(partition -> history.flowIn(partition, time.apply(partition)).processed())
         .sum();
   }
 }

@@ -40,11 +40,11 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
     tries = Math.max(0, Math.min(tries, DAILY));
   }
 
-  boolean isDue(double rate, Duration callTime, Duration patience, Instant now) {
+  boolean isDue(double rate, Duration callTime, Duration scaleDownDelay, Instant now) {
     int pause = PAUSES.get(isSlow(rate) ? tries : DAILY);
     return triedAt == null
-        || areQuicker(callTime)
-        || !now.isBefore(triedAt.plus(patience.multipliedBy(pause)));
+        || areCallsFaster(callTime)
+        || !now.isBefore(triedAt.plus(scaleDownDelay.multipliedBy(pause)));
   }
 
   /**
@@ -53,7 +53,7 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
    * calls have become faster.
    */
   RateReview forgetting(double rate, Duration callTime) {
-    boolean isIncident = isSlow(rate) && (tries < DAILY || areQuicker(callTime));
+    boolean isIncident = isSlow(rate) && (tries < DAILY || areCallsFaster(callTime));
     return new RateReview(
         isIncident ? usualRate : 0, triedAt == null ? Math.max(1, tries) : tries + 1, null, 0);
   }
@@ -75,7 +75,7 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
     return new RateReview(Math.max(usualRate, rate), isOver ? 0 : tries, triedAt, callMillis);
   }
 
-  private boolean areQuicker(Duration callTime) {
+  private boolean areCallsFaster(Duration callTime) {
     return !callTime.isZero() && callTime.multipliedBy(2).toMillis() < callMillis - 1;
   }
 

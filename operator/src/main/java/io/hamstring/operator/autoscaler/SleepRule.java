@@ -63,7 +63,8 @@ public record SleepRule(
     var seen = latest.orElseThrow();
     // A worker can process a record between two polls, so the log end offsets must not change
     // either.
-    long ends = seen.partitions().values().stream().mapToLong(one -> one.logEnd().value()).sum();
+    long ends =
+        seen.partitions().values().stream().mapToLong(offsets -> offsets.logEnd().value()).sum();
     var idle = before.idle();
     if (idle == null || idle.logEndSum() != ends) {
       return before.with(new Idle(seen.at(), ends));
@@ -119,7 +120,7 @@ public record SleepRule(
     }
     return latest.stream()
         .flatMap(seen -> seen.partitions().entrySet().stream())
-        .flatMap(one -> reasonIn(one.getKey(), one.getValue()).stream())
+        .flatMap(entry -> reasonIn(entry.getKey(), entry.getValue()).stream())
         .findFirst();
   }
 

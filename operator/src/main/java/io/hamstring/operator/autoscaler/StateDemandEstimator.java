@@ -62,7 +62,9 @@ final class StateDemandEstimator {
       var owned = worker.report().partitions();
       boolean isRestoring =
           withoutStore(worker)
-              .anyMatch(one -> one.waiting() == null || waitsFor(one, WaitCause.STATE_RESTORE));
+              .anyMatch(
+                  partition ->
+                      partition.waiting() == null || waitsFor(partition, WaitCause.STATE_RESTORE));
       for (var partition : owned) {
         if (waitsFor(partition, WaitCause.STATE_MEMORY)) {
           // A worker also blocks a partition briefly while it removes expired entries.
@@ -146,19 +148,19 @@ final class StateDemandEstimator {
     var usage = worker.extensions().stateUsage();
     if (usage == null) {
       return owned.filter(
-          one ->
-              one.committed() < 0
+          partition ->
+              partition.committed() < 0
                   || Stream.of(
                           WaitCause.STATE_RESTORE,
                           WaitCause.STATE_CHANGELOG,
                           WaitCause.STATE_MISMATCH)
-                      .anyMatch(cause -> waitsFor(one, cause)));
+                      .anyMatch(cause -> waitsFor(partition, cause)));
     }
     var restored =
         usage.stores().stream()
             .map(store -> new Partition(store.topic(), store.partition()))
             .collect(toSet());
-    return owned.filter(one -> !restored.contains(Partition.of(one)));
+    return owned.filter(partition -> !restored.contains(Partition.of(partition)));
   }
 
   private static boolean waitsFor(PartitionReport partition, WaitCause cause) {

@@ -82,10 +82,10 @@ record Reconciliation(
   private record Plan(List<HasMetadata> desired, List<PlannedStage> stages) {}
 
   ReconcileOutcome run() {
-    return carryOut(guarded(this::resolve, this::earlierAfter));
+    return planAndApply(guarded(this::resolve, this::earlierAfter));
   }
 
-  private ReconcileOutcome carryOut(Target target) {
+  private ReconcileOutcome planAndApply(Target target) {
     if (target.pipeline() == null) {
       return outcomeOf(target, target.result());
     }
@@ -94,7 +94,7 @@ record Reconciliation(
         failure ->
             switch (target.writes()) {
               // The status still requires plans for the running stages.
-              case ALL_OBJECTS -> carryOut(earlierAfter(failure));
+              case ALL_OBJECTS -> planAndApply(earlierAfter(failure));
               case PLANS_ONLY -> outcomeOf(target, failure);
               case NOTHING -> outcomeOf(target, target.result());
             });

@@ -44,7 +44,7 @@ final class PodSpecMerger {
     }
     return merged.getResources().getLimits().containsKey("memory")
         ? merged
-        : withSmallFirstHeap(merged);
+        : withSmallInitialHeap(merged);
   }
 
   /**
@@ -52,7 +52,7 @@ final class PodSpecMerger {
    * the node's memory. Overriding it in {@code _JAVA_OPTIONS} leaves {@code JAVA_TOOL_OPTIONS} and
    * {@code JDK_JAVA_OPTIONS} to the spec and the image.
    */
-  private static Container withSmallFirstHeap(Container worker) {
+  private static Container withSmallInitialHeap(Container worker) {
     return worker.getEnv().stream().anyMatch(variable -> variable.getName().equals(JVM_OPTIONS))
         ? worker
         : worker

@@ -75,14 +75,14 @@ public final class Suspicion {
 
   /** Whether this report from another worker shows that only the suspected one has the problem. */
   public boolean isSupportedBy(WorkerReport other) {
-    return !reportsLostKafka(other) && (!hasLostKafka || commitsUndisturbed(other));
+    return !reportsLostKafka(other) && (!hasLostKafka || commitsWithoutRecoveries(other));
   }
 
-  private static boolean commitsUndisturbed(WorkerReport worker) {
-    var calmSince = worker.at().minus(RECOVERY_TIME);
+  private static boolean commitsWithoutRecoveries(WorkerReport worker) {
+    var stableSince = worker.at().minus(RECOVERY_TIME);
     return worker.lastCommitAt() != null
         && worker.lastCommitAt().isAfter(worker.at().minus(RECENT_COMMIT))
-        && worker.recoveries().stream().allMatch(recovery -> recovery.at().isBefore(calmSince));
+        && worker.recoveries().stream().allMatch(recovery -> recovery.at().isBefore(stableSince));
   }
 
   /**

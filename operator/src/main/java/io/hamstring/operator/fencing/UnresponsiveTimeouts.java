@@ -21,7 +21,7 @@ import java.util.Set;
 final class UnresponsiveTimeouts {
 
   private static final int MAX_FACTOR = 4;
-  private static final Duration MEMORY = Duration.ofMinutes(10);
+  private static final Duration ABSENCE_RETENTION = Duration.ofMinutes(10);
 
   /**
    * How long a new worker without a commit counts as starting. In this time it loads classes and
@@ -75,7 +75,9 @@ final class UnresponsiveTimeouts {
   }
 
   void onPolled(StageSnapshot snapshot) {
-    longestAbsences.values().removeIf(absence -> absence.at().plus(MEMORY).isBefore(snapshot.at()));
+    longestAbsences
+        .values()
+        .removeIf(absence -> absence.at().plus(ABSENCE_RETENTION).isBefore(snapshot.at()));
     leftToKafka.removeIf(
         pod -> !snapshot.pods().containsKey(pod) || snapshot.reportOf(pod).isPresent());
     forgetLongAbsences(snapshot);

@@ -53,10 +53,10 @@ final class LongTransactionLister {
             described ->
                 all.transactions().stream()
                     .filter(
-                        one ->
+                        listing ->
                             described
-                                .of(one.transactionalId())
-                                .map(d -> isOld(d, now))
+                                .of(listing.transactionalId())
+                                .map(description -> isOld(description, now))
                                 .orElse(true))
                     .toList())
         .thenApply(old -> new Listing(old, Optional.empty()));

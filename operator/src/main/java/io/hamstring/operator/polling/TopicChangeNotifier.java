@@ -63,7 +63,8 @@ final class TopicChangeNotifier {
           .filter(created::contains)
           .filter(topic -> MonitoringTopics.tableOf(topic).isEmpty())
           .filter(
-              topic -> pipeline.stages().stream().noneMatch(one -> one.outputs().contains(topic)))
+              topic ->
+                  pipeline.stages().stream().noneMatch(stage -> stage.outputs().contains(topic)))
           .distinct()
           .forEach(topic -> listener.onInputCreated(pipeline.key(), topic));
     }
@@ -90,9 +91,9 @@ final class TopicChangeNotifier {
               .toList();
       warnings.stream()
           .filter(
-              one ->
-                  pipeline.managedTopics().contains(one.topic())
-                      || ownChangelogs.contains(one.topic().name()))
+              warning ->
+                  pipeline.managedTopics().contains(warning.topic())
+                      || ownChangelogs.contains(warning.topic().name()))
           .distinct()
           .collect(Collectors.groupingBy(TopicWarning::text))
           .forEach(
@@ -102,8 +103,11 @@ final class TopicChangeNotifier {
                           pipeline.key(), equal.get(0).reason(), names(equal) + ": " + text)));
     }
     current.stream()
-        .filter(one -> !previous.contains(one))
-        .forEach(one -> listener.onTopicWarning(one.pipeline(), one.reason(), one.message()));
+        .filter(notification -> !previous.contains(notification))
+        .forEach(
+            notification ->
+                listener.onTopicWarning(
+                    notification.pipeline(), notification.reason(), notification.message()));
     if (scope == ClusterPoll.Scope.ALL) {
       previous.clear();
     }

@@ -25,7 +25,7 @@ record DatabaseGaps(Map<Partition, DeliveryReport.Checked> checks) {
         .filter(Objects::nonNull)
         .filter(report -> !report.at().isBefore(time))
         .flatMap(report -> report.partitions().stream())
-        .forEach(one -> checks.put(new Partition(one.topic(), one.partition()), one));
+        .forEach(check -> checks.put(new Partition(check.topic(), check.partition()), check));
     return new DatabaseGaps(checks);
   }
 

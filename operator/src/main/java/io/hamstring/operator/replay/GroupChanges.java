@@ -226,11 +226,13 @@ public final class GroupChanges {
   /** Offsets differ between clusters, so this only checks that they exist. */
   private static Optional<String> missingOffset(
       Set<Partition> found, KnownStageState known, PipelineStage stage) {
-    if (found.stream().noneMatch(one -> stage.inputTopics().contains(one.topic()))) {
+    if (found.stream().noneMatch(partition -> stage.inputTopics().contains(partition.topic()))) {
       return Optional.of(String.join(", ", stage.inputTopics()));
     }
     return known.withOffsets().stream()
-        .filter(one -> stage.inputTopics().contains(one.topic()) && !found.contains(one))
+        .filter(
+            partition ->
+                stage.inputTopics().contains(partition.topic()) && !found.contains(partition))
         .sorted()
         .map(Partition::toString)
         .findFirst();
@@ -263,11 +265,15 @@ public final class GroupChanges {
   private static Optional<String> gapBetween(
       Map<Partition, Long> before, Map<Partition, Long> after, String group, String reset) {
     var missing =
-        before.keySet().stream().filter(one -> !after.containsKey(one)).sorted().findFirst();
+        before.keySet().stream()
+            .filter(partition -> !after.containsKey(partition))
+            .sorted()
+            .findFirst();
     if (missing.isPresent()) {
       return Optional.of(noOffset(group, missing.get().toString(), reset));
     }
-    return before.keySet().stream().anyMatch(one -> after.get(one) < before.get(one))
+    return before.keySet().stream()
+            .anyMatch(partition -> after.get(partition) < before.get(partition))
         ? Optional.of(group + " is behind the stage's group, so records would be reprocessed")
         : Optional.empty();
   }

@@ -75,7 +75,7 @@ public final class PipelineReplays {
   /** Whether a request of this stage is pending or running. A finished dry run does not count. */
   public boolean isActiveIn(String stage) {
     return unfinishedOf(stage, latest)
-        .filter(one -> one.phase() != Replay.Phase.DRY_RUN)
+        .filter(replay -> replay.phase() != Replay.Phase.DRY_RUN)
         .isPresent();
   }
 
@@ -92,7 +92,7 @@ public final class PipelineReplays {
 
   private static Optional<Replay> unfinishedOf(String stage, List<Replay> replays) {
     return replays.stream()
-        .filter(one -> one.stage().equals(stage) && !one.phase().isFinal())
+        .filter(replay -> replay.stage().equals(stage) && !replay.phase().isFinal())
         .findFirst();
   }
 
@@ -160,13 +160,15 @@ public final class PipelineReplays {
       Environment environment,
       Optional<String> unfinishedRollout) {
     var request =
-        pipeline.replays().stream().filter(one -> one.stage().equals(stage.name())).findFirst();
+        pipeline.replays().stream()
+            .filter(candidate -> candidate.stage().equals(stage.name()))
+            .findFirst();
     var current = unfinishedOf(stage.name(), replays);
     if (current.isEmpty()) {
       current =
           request
-              .filter(one -> replays.stream().noneMatch(replay -> replay.isOf(one)))
-              .map(one -> Replay.of(one, environment.now()));
+              .filter(requested -> replays.stream().noneMatch(replay -> replay.isOf(requested)))
+              .map(requested -> Replay.of(requested, environment.now()));
       current.ifPresent(replays::add);
     }
     if (current.isEmpty()) {
@@ -177,8 +179,9 @@ public final class PipelineReplays {
         request
             .filter(replay::isOf)
             .filter(
-                one ->
-                    replay.phase().isBeforeStart() || replay.hasContentOf(one) && !one.isDryRun());
+                requested ->
+                    replay.phase().isBeforeStart()
+                        || replay.hasContentOf(requested) && !requested.isDryRun());
     if (replay.phase() == Replay.Phase.DRY_RUN
         && own.orElseThrow().equals(dryRuns.get(stage.name()))) {
       return;
@@ -192,7 +195,7 @@ public final class PipelineReplays {
             List.copyOf(replays),
             environment.now());
     replays.set(replays.indexOf(replay), step.after(replay, own.orElse(null)));
-    own.ifPresent(one -> dryRuns.put(stage.name(), one));
+    own.ifPresent(requested -> dryRuns.put(stage.name(), requested));
   }
 
   /**
@@ -206,6 +209,9 @@ public final class PipelineReplays {
   }
 
   private static List<Replay.Extent> extentsOf(List<Replay> replays) {
-    return replays.stream().filter(one -> one.phase().stopsStage()).map(Replay::extent).toList();
+    return replays.stream()
+        .filter(replay -> replay.phase().stopsStage())
+        .map(Replay::extent)
+        .toList();
   }
 }

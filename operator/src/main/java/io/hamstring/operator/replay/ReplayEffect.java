@@ -31,15 +31,15 @@ public final class ReplayEffect {
           "process up to " + replay.records() + " records from the dead-letter topic";
       case KEEP_STATE -> "continue in " + partitions + " with the state stored in the changelog";
       case DISCARD_STATE -> "clear the state of " + partitions + ", and continue without it";
-      case FROM_DATABASE -> onDatabase(replay, stage);
+      case FROM_DATABASE -> effectOnDatabase(replay, stage);
       case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->
           replay.action() == ReplayRequest.Action.FROM_OFFSETS && replay.records() == 0
               ? "try the next record of " + partitions + " with all its attempts"
-              : onRecords(replay, stage) + onState(replay, stage, workers);
+              : effectOnRecords(replay, stage) + effectOnState(replay, stage, workers);
     };
   }
 
-  private static String onDatabase(Replay replay, PipelineStage stage) {
+  private static String effectOnDatabase(Replay replay, PipelineStage stage) {
     var inputs =
         replay.moves().stream()
             .filter(move -> stage.inputTopics().contains(move.partition().topic()))
@@ -53,7 +53,7 @@ public final class ReplayEffect {
                 : ". A request with deadLetters then applies the missing dead letters");
   }
 
-  private static String onRecords(Replay replay, PipelineStage stage) {
+  private static String effectOnRecords(Replay replay, PipelineStage stage) {
     long passed =
         replay.moves().stream().mapToLong(move -> Math.max(0, move.to() - move.from())).sum();
     return "process up to "
@@ -64,7 +64,7 @@ public final class ReplayEffect {
   }
 
   /** Only its workers know whether a custom stage has state. */
-  private static String onState(Replay replay, PipelineStage stage, StageWorkers workers) {
+  private static String effectOnState(Replay replay, PipelineStage stage, StageWorkers workers) {
     long moved = replay.moves().stream().filter(move -> move.from() != move.to()).count();
     if (moved == 0) {
       return "";

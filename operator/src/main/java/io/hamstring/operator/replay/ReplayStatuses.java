@@ -46,7 +46,9 @@ public final class ReplayStatuses {
   private static Optional<Replay> read(ReplayStatus status) {
     var action = ReplayRequest.Action.ofId(status.action);
     var phase =
-        Stream.of(Replay.Phase.values()).filter(one -> one.id().equals(status.phase)).findFirst();
+        Stream.of(Replay.Phase.values())
+            .filter(candidate -> candidate.id().equals(status.phase))
+            .findFirst();
     var moves = StoredMoves.in(status);
     if (action.isEmpty()
         || phase.isEmpty()

@@ -22,15 +22,17 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
     var forDecision = new HashMap<Partition, Long>();
     partitions()
         .filter(
-            one -> one.waiting() != null && one.waiting().offset() >= Math.max(0, one.committed()))
+            partition ->
+                partition.waiting() != null
+                    && partition.waiting().offset() >= Math.max(0, partition.committed()))
         .forEach(
-            one -> {
-              var cause = one.waiting().cause();
+            partition -> {
+              var cause = partition.waiting().cause();
               if (cause == WaitCause.STATE_MISMATCH || cause == WaitCause.UNPROVEN_STATE) {
-                forDecision.put(Partition.of(one), one.waiting().offset());
+                forDecision.put(Partition.of(partition), partition.waiting().offset());
               }
               if (cause != WaitCause.STATE_MISMATCH) {
-                atRecord.put(Partition.of(one), one.waiting().offset());
+                atRecord.put(Partition.of(partition), partition.waiting().offset());
               }
             });
     return new WaitingPartitions(atRecord, forDecision);
@@ -38,7 +40,7 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
 
   boolean hasCommitted(Partition partition, long offset) {
     return partitions()
-        .anyMatch(one -> Partition.of(one).equals(partition) && one.committed() >= offset);
+        .anyMatch(report -> Partition.of(report).equals(partition) && report.committed() >= offset);
   }
 
   boolean hasState() {

@@ -81,14 +81,18 @@ final class StoredMoves {
         : Optional.empty();
   }
 
-  private static boolean isComplete(ReplayPartitionStatus one) {
-    return Stream.of(one.topic, one.topicId, one.partition, one.formerOffset, one.offset)
+  private static boolean isComplete(ReplayPartitionStatus stored) {
+    return Stream.of(
+            stored.topic, stored.topicId, stored.partition, stored.formerOffset, stored.offset)
         .allMatch(Objects::nonNull);
   }
 
-  private static Replay.Move moveOf(ReplayPartitionStatus one) {
+  private static Replay.Move moveOf(ReplayPartitionStatus stored) {
     return new Replay.Move(
-        new Partition(one.topic, one.partition), one.topicId, one.formerOffset, one.offset);
+        new Partition(stored.topic, stored.partition),
+        stored.topicId,
+        stored.formerOffset,
+        stored.offset);
   }
 
   private static Optional<List<Replay.Move>> unpacked(List<String> topics) {

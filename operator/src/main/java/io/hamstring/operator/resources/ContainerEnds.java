@@ -39,7 +39,7 @@ final class ContainerEnds {
   static ContainerEnd latestIn(Pod pod) {
     var latest =
         WorkerPodReader.containersOf(pod)
-            .filter(one -> isWorker(one.getName()) || isSidecar(pod, one.getName()))
+            .filter(container -> isWorker(container.getName()) || isSidecar(pod, container.getName()))
             .map(ContainerEnds::endOf)
             .reduce(ContainerEnds::moreRelevant)
             .orElse(ContainerEnd.NONE);
@@ -72,8 +72,8 @@ final class ContainerEnds {
     return Stream.ofNullable(pod.getSpec())
         .flatMap(
             spec -> Stream.concat(spec.getContainers().stream(), spec.getInitContainers().stream()))
-        .filter(one -> one.getName().equals(container) && !isWorker(container))
-        .flatMap(one -> one.getEnv().stream())
+        .filter(candidate -> candidate.getName().equals(container) && !isWorker(container))
+        .flatMap(candidate -> candidate.getEnv().stream())
         .anyMatch(variable -> WorkerPodConstants.SIDECAR_PORT_VARIABLE.equals(variable.getName()));
   }
 

@@ -136,7 +136,7 @@ public final class StageDeployment {
 
   private Strategy strategy() {
     var strategy = Optional.ofNullable(deployment.getSpec().getStrategy());
-    if (strategy.filter(one -> "Recreate".equals(one.getType())).isPresent()) {
+    if (strategy.filter(current -> "Recreate".equals(current.getType())).isPresent()) {
       return Strategy.RECREATE;
     }
     return strategy
@@ -148,16 +148,16 @@ public final class StageDeployment {
 
   private static Optional<StartProblem> refusal(DeploymentStatus status) {
     return status.getConditions().stream()
-        .filter(c -> "ReplicaFailure".equals(c.getType()) && "True".equals(c.getStatus()))
-        .filter(c -> c.getMessage() != null)
+        .filter(condition -> "ReplicaFailure".equals(condition.getType()) && "True".equals(condition.getStatus()))
+        .filter(condition -> condition.getMessage() != null)
         .map(
-            c ->
+            condition ->
                 new StartProblem(
-                    c.getMessage().contains("exceeded quota")
+                    condition.getMessage().contains("exceeded quota")
                         ? StartProblem.Kind.NO_ROOM
                         : StartProblem.Kind.ERROR,
-                    c.getMessage(),
-                    Timestamps.parse(c.getLastTransitionTime()).orElse(Instant.EPOCH)))
+                    condition.getMessage(),
+                    Timestamps.parse(condition.getLastTransitionTime()).orElse(Instant.EPOCH)))
         .findFirst();
   }
 

@@ -138,7 +138,10 @@ public record PodRestrictions(
       case "appArmorProfile", "seccompProfile" -> !value.path("type").asText().equals("Unconfined");
       case "capabilities" ->
           value.path("add").isEmpty()
-              && value.path("drop").valueStream().anyMatch(one -> one.asText().equals("ALL"));
+              && value
+                  .path("drop")
+                  .valueStream()
+                  .anyMatch(capability -> capability.asText().equals("ALL"));
       default -> false;
     };
   }

@@ -150,7 +150,9 @@ final class PodTemplateParser {
       var withoutNulls = value;
       if (value.isArray()) {
         withoutNulls =
-            STRICT.createArrayNode().addAll(value.valueStream().filter(e -> !e.isNull()).toList());
+            STRICT
+                .createArrayNode()
+                .addAll(value.valueStream().filter(item -> !item.isNull()).toList());
       }
       try {
         STRICT

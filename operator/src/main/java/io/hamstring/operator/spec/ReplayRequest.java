@@ -29,7 +29,8 @@ public record ReplayRequest(
   public String fingerprint() {
     var positions =
         offsets.stream()
-            .map(one -> one.topic() + ":" + one.partition() + ":" + one.offset())
+            .map(
+                position -> position.topic() + ":" + position.partition() + ":" + position.offset())
             .sorted()
             .collect(joining(" "));
     return ContentHash.of(action.id() + " " + time + " " + positions).substring(0, 6);

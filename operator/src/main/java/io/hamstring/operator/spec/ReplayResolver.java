@@ -21,7 +21,10 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
     for (int i = 0; written != null && i < written.size(); i++) {
       var path = "spec.replays[" + i + "]";
       var spec = written.get(i);
-      var node = graph.nodes().stream().filter(one -> one.name().equals(spec.stage)).findFirst();
+      var node =
+          graph.nodes().stream()
+              .filter(candidate -> candidate.name().equals(spec.stage))
+              .findFirst();
       if (node.isEmpty()) {
         problems.add(
             path + ".stage",

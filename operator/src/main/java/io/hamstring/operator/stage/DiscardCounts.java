@@ -30,7 +30,8 @@ public record DiscardCounts(SortedMap<String, Long> discards, Instant discardedA
   boolean areExceededBy(Map<String, Long> current) {
     return current.entrySet().stream()
         .anyMatch(
-            one -> one.getValue() > (areObserved() ? discards.getOrDefault(one.getKey(), 0L) : 0));
+            entry ->
+                entry.getValue() > (areObserved() ? discards.getOrDefault(entry.getKey(), 0L) : 0));
   }
 
   boolean includeExitedProcess(Map<String, Long> current) {

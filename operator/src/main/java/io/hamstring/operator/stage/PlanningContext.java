@@ -136,7 +136,7 @@ record PlanningContext(
   }
 
   boolean hasFailedOnRecords() {
-    return failure().filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
+    return failure().filter(failure -> failure.kind() == Failure.Kind.RECORDS).isPresent();
   }
 
   boolean isFailureFinal() {

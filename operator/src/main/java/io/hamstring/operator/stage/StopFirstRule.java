@@ -29,14 +29,14 @@ final class StopFirstRule {
         context.request().stopsFirst()
             || context.hasMadeRoom()
             || mayStopForWanted(context)
-            || mayStopForReturn(context);
+            || mayStopForRollback(context);
     if (!isAllowed) {
       return MayStop.NONE;
     }
-    var isReturn = target.equals(context.history().proven());
-    var problems = isReturn ? context.returnProblems() : context.startProblems();
+    var isRollback = target.equals(context.history().proven());
+    var problems = isRollback ? context.returnProblems() : context.startProblems();
     var isHeldByIdlePods =
-        (isReturn || isTrialWithoutProvenWorkers(context))
+        (isRollback || isTrialWithoutProvenWorkers(context))
             && problems.anyMatch(StopFirstRule::isLackOfRoom)
             && live.podsOtherThan(target).findAny().isPresent()
             && live.podsOtherThan(target).noneMatch(StagePod::isReady)
@@ -54,7 +54,7 @@ final class StopFirstRule {
     var hasNothingToLose =
         ready == 0 && (context.history().trial() == null || context.isProvenBroken());
     var hasFailedOtherwise =
-        context.failure().filter(one -> one.kind() != Failure.Kind.NO_ROOM).isPresent();
+        context.failure().filter(failure -> failure.kind() != Failure.Kind.NO_ROOM).isPresent();
     // Kubernetes stops the pods that are not ready first.
     var keepsOneReady = ready > 1 || ready == 1 && context.replicas() > 1;
     var problem = hasNothingToLose ? context.startProblem() : context.overdueProblem();
@@ -68,7 +68,7 @@ final class StopFirstRule {
    * Whether a pod may stop to make room for the proven version during a rollback. The rollback does
    * not wait for workers that have committed nothing recently.
    */
-  private static boolean mayStopForReturn(PlanningContext context) {
+  private static boolean mayStopForRollback(PlanningContext context) {
     var isIdle = areOthersIdle(context, context.history().proven());
     return context.returnsBesideWorkers()
         && context

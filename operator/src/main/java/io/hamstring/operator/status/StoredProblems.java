@@ -17,7 +17,7 @@ final class StoredProblems {
   /** The problems with this condition type; {@code status} may be null. */
   static Map<String, PipelineCondition> byStage(HamstringPipelineStatus status, String type) {
     var problems = new LinkedHashMap<String, PipelineCondition>();
-    for (var stage : Optional.ofNullable(status).map(one -> one.stages).orElse(List.of())) {
+    for (var stage : Optional.ofNullable(status).map(stored -> stored.stages).orElse(List.of())) {
       Stream.ofNullable(stage.problems)
           .flatMap(List::stream)
           .filter(problem -> type.equals(problem.type))

@@ -41,7 +41,7 @@ public final class ExternalStopRule {
     boolean isOverdue =
         active.containsKey(SymptomType.FALLING_BEHIND)
             || backlog.partitions().stream()
-                .anyMatch(one -> backlog.waitIn(one).compareTo(limit) >= 0);
+                .anyMatch(partition -> backlog.waitIn(partition).compareTo(limit) >= 0);
     if (lag.total().value() == 0 || !isOverdue) {
       return SymptomType.FALLING_BEHIND.healthy();
     }

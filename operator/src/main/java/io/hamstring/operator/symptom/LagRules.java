@@ -66,7 +66,8 @@ final class LagRules {
   }
 
   private ObservedCondition judgeMaxWait(Duration maxWait, ObservedCondition active) {
-    var late = backlog.partitions().stream().filter(one -> hasWaited(one, maxWait)).toList();
+    var late =
+        backlog.partitions().stream().filter(partition -> hasWaited(partition, maxWait)).toList();
     if (late.isEmpty()) {
       // After an operator restart, the history understates how long records have waited.
       var healthy = SymptomType.FALLING_BEHIND.healthy();
@@ -74,7 +75,7 @@ final class LagRules {
           ? healthy
           : healthy.keepingEarlier();
     }
-    var moving = late.stream().filter(one -> !isBlocked(one)).toList();
+    var moving = late.stream().filter(partition -> !isBlocked(partition)).toList();
     var worst =
         Collections.max(moving.isEmpty() ? late : moving, Comparator.comparing(backlog::waitIn));
     return evidence.alert(
@@ -110,15 +111,17 @@ final class LagRules {
     var held = evidence.trial().heldPartitions();
     var behind =
         backlog.partitions().stream()
-            .filter(one -> !waitsOnPurpose && !held.contains(one) && isBehind(one))
+            .filter(
+                partition -> !waitsOnPurpose && !held.contains(partition) && isBehind(partition))
             .toList();
-    var overloaded = behind.stream().filter(one -> !standsStill(one)).toList();
+    var overloaded = behind.stream().filter(partition -> !isStalled(partition)).toList();
     if (!overloaded.isEmpty()) {
       return alert(overloaded, false);
     }
     var half = window.dividedBy(2);
-    var waiting = backlog.partitions().stream().filter(one -> hasWaited(one, half)).toList();
-    var draining = waiting.stream().filter(one -> !standsStill(one)).toList();
+    var waiting =
+        backlog.partitions().stream().filter(partition -> hasWaited(partition, half)).toList();
+    var draining = waiting.stream().filter(partition -> !isStalled(partition)).toList();
     boolean drains = backlog.flow(recently).hasLagShrunk();
     if (active != null && isOverload(active) && !draining.isEmpty()) {
       return alert(draining, drains);
@@ -139,7 +142,7 @@ final class LagRules {
   }
 
   /** Whether the partition is blocked, or has had no commit for half of the window. */
-  private boolean standsStill(Partition partition) {
+  private boolean isStalled(Partition partition) {
     var wait = waits.get(partition);
     if (wait != null
         && evidence.hasLasted(wait.since(), evidence.thresholds().alerts().outputSilence())) {
@@ -167,7 +170,8 @@ final class LagRules {
 
   private ObservedCondition alert(List<Partition> behind, boolean drains) {
     var worst =
-        Collections.max(behind, Comparator.comparing(one -> evidence.latest().lagOf(one).value()));
+        Collections.max(
+            behind, Comparator.comparing(partition -> evidence.latest().lagOf(partition).value()));
     var flow = backlog.flow(drains ? recently : window);
     var remedy = remedyFor(worst, behind.size());
     return evidence.alert(
@@ -190,7 +194,7 @@ final class LagRules {
     int partitions = backlog.partitions().size();
     long workers =
         evidence.freshReports().stream().filter(report -> !report.partitions().isEmpty()).count();
-    if (standsStill(worst)) {
+    if (isStalled(worst)) {
       return new Remedy(
           ProblemReason.NOTHING_PROCESSED,
           "This partition is stalled",
@@ -216,13 +220,13 @@ final class LagRules {
             ProblemReason.TOO_FEW_WORKERS,
             "The stage has %s partitions".formatted(partitions),
             "increase the stage's replicas or autoscaling.maxReplicas to at least "
-                + nextThatHelps(partitions, workers))
+                + nextUsefulWorkerCount(partitions, workers))
         : new Remedy(
             ProblemReason.SLOW_PROCESSING, "Each partition already has its own worker", speedUp());
   }
 
   /** The minimum worker count at which the busiest worker has fewer partitions than now. */
-  private static long nextThatHelps(int partitions, long workers) {
+  private static long nextUsefulWorkerCount(int partitions, long workers) {
     long fewer = workers == 0 ? partitions : (partitions - 1) / workers;
     return (partitions + fewer - 1) / fewer;
   }
@@ -235,7 +239,7 @@ final class LagRules {
             .filter(owned -> owned.contains(partition))
             .flatMap(List::stream)
             .filter(backlog.partitions()::contains)
-            .mapToDouble(one -> backlog.flowIn(one, window).processedPerSecond())
+            .mapToDouble(assigned -> backlog.flowIn(assigned, window).processedPerSecond())
             .sum();
     return pace.maxRecordsPerSecond() > 0 && processed >= NEAR_LIMIT * pace.maxRecordsPerSecond();
   }

@@ -98,7 +98,7 @@ final class MembershipRules {
       return "SIGKILL leaves no log entry, so check the node's memory and the pod's Events: kubectl events -n %s --for pod/%s"
           .formatted(evidence.stage().namespace(), loss.pod());
     }
-    return evidence.latest().workers().stream().anyMatch(one -> one.pod().equals(loss.pod()))
+    return evidence.latest().workers().stream().anyMatch(worker -> worker.pod().equals(loss.pod()))
         ? "read " + evidence.stage().previousLogCommand(loss.pod(), loss.sidecar())
         : loss.pod() + " is gone, so look for its log in your log aggregation system";
   }

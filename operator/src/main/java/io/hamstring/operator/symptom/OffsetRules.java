@@ -22,7 +22,9 @@ final class OffsetRules {
     if (!jumps.isEmpty()) {
       var jump =
           jumps.stream()
-              .min(Comparator.comparing(one -> one.kind() == OffsetJump.Kind.OFFSET_VANISHED))
+              .min(
+                  Comparator.comparing(
+                      candidate -> candidate.kind() == OffsetJump.Kind.OFFSET_VANISHED))
               .orElseThrow();
       return Optional.of(
           evidence.alert(

@@ -31,10 +31,10 @@ record ProblemEnds(StageEvidence evidence) {
     if (!active.records().isEmpty()) {
       return waiting.isEmpty() ? found.withEndedReasons(active.reason()) : active;
     }
-    return wouldBeSeen(type, active) ? found : active;
+    return hasEndEvidence(type, active) ? found : active;
   }
 
-  private boolean wouldBeSeen(SymptomType type, ObservedCondition active) {
+  private boolean hasEndEvidence(SymptomType type, ObservedCondition active) {
     return switch (ProblemReason.endOf(type, active.reason())) {
       case RULE -> true;
       case AT_WORK -> workersAreAtWork();
@@ -58,7 +58,9 @@ record ProblemEnds(StageEvidence evidence) {
    */
   private boolean workersAreAtWork() {
     var all =
-        evidence.freshReports().stream().filter(one -> one.role() == WorkerRole.ACTIVE).toList();
+        evidence.freshReports().stream()
+            .filter(report -> report.role() == WorkerRole.ACTIVE)
+            .toList();
     var atWork = all.stream().filter(ProblemEnds::isAtWork).toList();
     var owned =
         atWork.stream()
@@ -128,7 +130,7 @@ record ProblemEnds(StageEvidence evidence) {
   private boolean hasPassed(WaitingRecord record) {
     if (evidence
         .ownedPartitions()
-        .anyMatch(one -> record.isIn(one) && one.committed() > record.offset())) {
+        .anyMatch(partition -> record.isIn(partition) && partition.committed() > record.offset())) {
       return true;
     }
     var latest = evidence.latest();

@@ -234,7 +234,7 @@ public enum ProblemReason {
   static EndEvidence endOf(SymptomType type, String reason) {
     return rowsFor(type, reason)
         .map(row -> row.end)
-        .reduce((one, other) -> one == other ? one : RULE)
+        .reduce((first, other) -> first == other ? first : RULE)
         .orElseThrow();
   }
 

@@ -71,13 +71,15 @@ final class RetentionRules {
             });
     evidence.freshReports().stream()
         .flatMap(report -> report.partitions().stream())
-        .filter(one -> one.oldestRecordAt() != null && retentions.containsKey(one.topic()))
         .filter(
-            one ->
+            partition ->
+                partition.oldestRecordAt() != null && retentions.containsKey(partition.topic()))
+        .filter(
+            partition ->
                 isNear(
-                    Duration.between(one.oldestRecordAt(), evidence.now()),
-                    retentions.get(one.topic())))
-        .forEach(one -> old.add(Partition.of(one)));
+                    Duration.between(partition.oldestRecordAt(), evidence.now()),
+                    retentions.get(partition.topic())))
+        .forEach(partition -> old.add(Partition.of(partition)));
     return old.stream()
         .findFirst()
         .map(

@@ -30,10 +30,10 @@ record TrialEvidence(StageEvidence evidence) {
         .filter(report -> !hasFailed(report))
         .flatMap(report -> report.partitions().stream())
         .filter(
-            one ->
-                one.waiting() != null
-                    && WaitKind.of(one.waiting()) == WaitKind.BAD_RECORD
-                    && !evidence.hasLasted(one.waiting().since(), MAX_HOLD))
+            partition ->
+                partition.waiting() != null
+                    && WaitKind.of(partition.waiting()) == WaitKind.BAD_RECORD
+                    && !evidence.hasLasted(partition.waiting().since(), MAX_HOLD))
         .map(Partition::of)
         .collect(Collectors.toSet());
   }
@@ -44,7 +44,10 @@ record TrialEvidence(StageEvidence evidence) {
     var latest = evidence.latest();
     return !held.isEmpty()
         && latest.partitions().keySet().stream()
-            .allMatch(one -> held.contains(one) || latest.lagOf(one).toOptional().orElse(1) == 0);
+            .allMatch(
+                partition ->
+                    held.contains(partition)
+                        || latest.lagOf(partition).toOptional().orElse(1) == 0);
   }
 
   /** Whether the partition's worker has failed its trial, so the blocking record may be valid. */

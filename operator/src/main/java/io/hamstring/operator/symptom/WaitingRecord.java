@@ -15,8 +15,11 @@ public record WaitingRecord(
    */
   static List<WaitingRecord> in(Stream<PartitionReport> waiting) {
     return waiting
-        .filter(one -> one.waiting().offset() >= Math.max(0, one.committed()))
-        .map(one -> new WaitingRecord(one.topic(), one.partition(), one.waiting().offset()))
+        .filter(partition -> partition.waiting().offset() >= Math.max(0, partition.committed()))
+        .map(
+            partition ->
+                new WaitingRecord(
+                    partition.topic(), partition.partition(), partition.waiting().offset()))
         .toList();
   }
 

@@ -47,7 +47,7 @@ record WriteFailures(String pod, String detail, Duration lasted) {
         || (running != null && !lacksAnswer(running.cause(), isKafkaFailing))) {
       return Optional.empty();
     }
-    var earlier = inARow(report, running == null ? report.at() : running.since());
+    var earlier = consecutiveFailures(report, running == null ? report.at() : running.since());
     var first = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1).at();
     if (running != null) {
       return Optional.of(since(report, running.detail(), first == null ? running.since() : first));
@@ -77,7 +77,8 @@ record WriteFailures(String pod, String detail, Duration lasted) {
   }
 
   /** The latest consecutive recoveries that lacked an answer from Kafka, the newest first. */
-  private static List<WorkerReport.RecoveryReport> inARow(WorkerReport report, Instant until) {
+  private static List<WorkerReport.RecoveryReport> consecutiveFailures(
+      WorkerReport report, Instant until) {
     var failures = new ArrayList<WorkerReport.RecoveryReport>();
     var next = until;
     for (int i = report.recoveries().size() - 1; i >= 0; i--) {

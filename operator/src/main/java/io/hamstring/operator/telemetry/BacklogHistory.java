@@ -75,7 +75,9 @@ public final class BacklogHistory {
     }
     var polled = List.copyOf(poll.partitions().keySet());
     var ends =
-        polled.stream().mapToLong(one -> poll.partitions().get(one).lastStable().value()).toArray();
+        polled.stream()
+            .mapToLong(partition -> poll.partitions().get(partition).lastStable().value())
+            .toArray();
     var positions =
         IntStream.range(0, ends.length)
             .mapToLong(i -> ends[i] - poll.lagOf(polled.get(i)).value())
@@ -170,7 +172,7 @@ public final class BacklogHistory {
   /** The sum of {@link #flowIn} over all partitions. */
   public Flow flow(Duration time) {
     return partitions.stream()
-        .map(one -> flowIn(one, time))
+        .map(partition -> flowIn(partition, time))
         .reduce(new Flow(0, 0, time), Flow::plus);
   }
 }

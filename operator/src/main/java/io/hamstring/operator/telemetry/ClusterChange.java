@@ -31,7 +31,7 @@ final class ClusterChange {
    */
   ClusterChange(OffsetOrigins first, StageObservation second, Instant formerAnsweredAt) {
     this.second = second;
-    var begunAnew =
+    var startedWithoutOffset =
         second
             .reports()
             .flatMap(report -> report.diagnostics().offsetJumps().stream())
@@ -41,11 +41,11 @@ final class ClusterChange {
             .collect(Collectors.toSet());
     withOffset =
         second.origins().metadata().keySet().stream()
-            .filter(one -> !begunAnew.contains(one))
+            .filter(partition -> !startedWithoutOffset.contains(partition))
             .filter(
-                one ->
-                    first.metadata().containsKey(one)
-                        || !GroupPosition.of(second, one).isOfWorker())
+                partition ->
+                    first.metadata().containsKey(partition)
+                        || !GroupPosition.of(second, partition).isOfWorker())
             .collect(Collectors.toSet());
   }
 
@@ -58,7 +58,7 @@ final class ClusterChange {
    * count as copied.
    */
   boolean hasOffsetOfWorker() {
-    return withOffset.stream().anyMatch(one -> second.origins().of(one).isOfWorker());
+    return withOffset.stream().anyMatch(partition -> second.origins().of(partition).isOfWorker());
   }
 
   /**
@@ -68,14 +68,14 @@ final class ClusterChange {
   List<Fall> lackingOf(KnownPositions former) {
     var lacking =
         second.partitions().entrySet().stream()
-            .filter(one -> !withOffset.contains(one.getKey()))
-            .filter(one -> one.getValue().logEnd().toOptional().orElse(0) > 0)
-            .map(one -> one.getKey().toString())
+            .filter(entry -> !withOffset.contains(entry.getKey()))
+            .filter(entry -> entry.getValue().logEnd().toOptional().orElse(0) > 0)
+            .map(entry -> entry.getKey().toString())
             .collect(Collectors.toSet());
     return former.byPlace().entrySet().stream()
-        .filter(one -> one.getValue().offset() > 0)
-        .filter(one -> !hasAnyOffset() || lacking.contains(one.getKey()))
-        .map(one -> new Fall(one.getKey(), one.getValue().offset(), -1))
+        .filter(entry -> entry.getValue().offset() > 0)
+        .filter(entry -> !hasAnyOffset() || lacking.contains(entry.getKey()))
+        .map(entry -> new Fall(entry.getKey(), entry.getValue().offset(), -1))
         .toList();
   }
 }

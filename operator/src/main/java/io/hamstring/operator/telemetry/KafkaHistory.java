@@ -19,7 +19,7 @@ public final class KafkaHistory {
   /** Null until Kafka has responded for the first time. */
   private final Known known;
 
-  private final Doubt doubt;
+  private final Unconfirmed unconfirmed;
   private final HistoryLoss loss;
   private final Copy copy;
 
@@ -60,13 +60,13 @@ public final class KafkaHistory {
    *     null
    * @param places the partitions in which the log end or the committed offset was lower than before
    */
-  private record Doubt(OffsetOrigins ofOtherCluster, Set<String> places) {
-    static final Doubt NONE = new Doubt(null, Set.of());
+  private record Unconfirmed(OffsetOrigins ofOtherCluster, Set<String> places) {
+    static final Unconfirmed NONE = new Unconfirmed(null, Set.of());
   }
 
-  private KafkaHistory(Known known, Doubt doubt, HistoryLoss loss, Copy copy) {
+  private KafkaHistory(Known known, Unconfirmed unconfirmed, HistoryLoss loss, Copy copy) {
     this.known = known;
-    this.doubt = doubt;
+    this.unconfirmed = unconfirmed;
     this.loss = loss;
     this.copy = copy;
   }
@@ -78,7 +78,7 @@ public final class KafkaHistory {
             ? null
             : new Known(
                 stored.id(), stored.cluster(), KnownPositions.ofSum(stored.sum()), true, null);
-    return new KafkaHistory(known, Doubt.NONE, null, null);
+    return new KafkaHistory(known, Unconfirmed.NONE, null, null);
   }
 
   /**
@@ -111,54 +111,55 @@ public final class KafkaHistory {
       return this;
     }
     if (known == null || !offsetsId.equals(known.offsetsId())) {
-      return new KafkaHistory(Known.first(poll), Doubt.NONE, null, copyAfter(poll));
+      return new KafkaHistory(Known.first(poll), Unconfirmed.NONE, null, copyAfter(poll));
     }
     if (clusterId.equals(known.clusterId())) {
       return inSameCluster(poll);
     }
-    var previous = doubt.ofOtherCluster();
+    var previous = unconfirmed.ofOtherCluster();
     return previous != null && clusterId.equals(previous.clusterId())
         ? inOtherCluster(new ClusterChange(previous, poll, known.polledAt()), poll)
-        : new KafkaHistory(known, new Doubt(poll.origins(), Set.of()), loss, copy);
+        : new KafkaHistory(known, new Unconfirmed(poll.origins(), Set.of()), loss, copy);
   }
 
   private KafkaHistory inSameCluster(StageObservation poll) {
     var positions = known.positions();
     var found = positions.comparableIn(poll);
-    var shorter = positions.falls(found, GroupPosition::logEndsBefore, one -> one.logEnd().value());
+    var shorter =
+        positions.falls(found, GroupPosition::logEndsBefore, position -> position.logEnd().value());
     var fallen = positions.falls(found, GroupPosition::hasFallenFrom, GroupPosition::committed);
     var confirmed =
         confirmed(Kind.LOG_TRUNCATED, shorter, poll)
             .or(() -> confirmed(Kind.OFFSETS_WENT_BACK, fallen, poll));
 
-    var doubted = new HashSet<>(newPlacesIn(shorter));
-    var undecided = new HashSet<>(doubted);
+    var toConfirm = new HashSet<>(newPlacesIn(shorter));
+    var undecided = new HashSet<>(toConfirm);
     // Lower offsets count only while no worker runs, because a worker may have resumed after an
     // offset reset that no poll observed.
     if (!poll.hasStartedWorker()) {
       undecided.addAll(newPlacesIn(fallen));
       // A group restored from a backup lists its former members until their sessions expire.
       if (poll.group().isKnown() && poll.group().members().isEmpty()) {
-        doubted.addAll(newPlacesIn(fallen));
+        toConfirm.addAll(newPlacesIn(fallen));
       }
     }
     var next = known.after(poll, undecided);
     return new KafkaHistory(
         next,
-        new Doubt(null, doubted),
+        new Unconfirmed(null, toConfirm),
         confirmed.orElseGet(() -> lossAfter(poll, next)),
         copyAfter(poll));
   }
 
   private Optional<HistoryLoss> confirmed(Kind kind, List<Fall> falls, StageObservation poll) {
-    var again = falls.stream().filter(fall -> doubt.places().contains(fall.place())).toList();
+    var again = falls.stream().filter(fall -> unconfirmed.places().contains(fall.place())).toList();
     return again.isEmpty() ? Optional.empty() : Optional.of(lossOf(kind, again, poll));
   }
 
   private Set<String> newPlacesIn(List<Fall> falls) {
     return falls.stream()
         .map(Fall::place)
-        .filter(place -> !doubt.places().contains(place))
+        .filter(place -> !unconfirmed.places().contains(place))
         .collect(Collectors.toSet());
   }
 
@@ -176,7 +177,7 @@ public final class KafkaHistory {
     var isLost = known.hadOffsets() && (!change.hasAnyOffset() || !lacking.isEmpty());
     return new KafkaHistory(
         Known.first(poll),
-        Doubt.NONE,
+        Unconfirmed.NONE,
         isLost ? lossOf(Kind.CLUSTER_REPLACED, lacking, poll) : null,
         change.hasOffsetOfWorker() && !isReturn
             ? new Copy(known.clusterId(), poll.origins().clusterId(), poll.at())

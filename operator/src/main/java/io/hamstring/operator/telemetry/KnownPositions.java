@@ -47,7 +47,7 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
     var found = new LinkedHashMap<String, GroupPosition>();
     poll.partitions()
         .keySet()
-        .forEach(one -> found.put(one.toString(), GroupPosition.of(poll, one)));
+        .forEach(partition -> found.put(partition.toString(), GroupPosition.of(poll, partition)));
     return found;
   }
 
@@ -60,13 +60,13 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
       BiPredicate<GroupPosition, ReachedOffset> condition,
       ToLongFunction<GroupPosition> number) {
     return found.entrySet().stream()
-        .filter(one -> condition.test(one.getValue(), byPlace.get(one.getKey())))
+        .filter(entry -> condition.test(entry.getValue(), byPlace.get(entry.getKey())))
         .map(
-            one ->
+            entry ->
                 new Fall(
-                    one.getKey(),
-                    byPlace.get(one.getKey()).offset(),
-                    number.applyAsLong(one.getValue())))
+                    entry.getKey(),
+                    byPlace.get(entry.getKey()).offset(),
+                    number.applyAsLong(entry.getValue())))
         .toList();
   }
 

@@ -153,7 +153,8 @@ record MembershipHistory(
 
   private static boolean isUnanswered(StageObservation poll) {
     return poll.cluster().state() == ClusterConnectivity.State.UNREACHABLE
-        || poll.partitions().values().stream().anyMatch(one -> one.committed().isUnanswered());
+        || poll.partitions().values().stream()
+            .anyMatch(offsets -> offsets.committed().isUnanswered());
   }
 
   /**

@@ -32,7 +32,8 @@ public record OffsetHistory(
     if (newId == null
         || observation.partitions().isEmpty()
         || !observation.group().isKnown()
-        || !observation.partitions().values().stream().allMatch(one -> one.committed().isKnown())) {
+        || !observation.partitions().values().stream()
+            .allMatch(offsets -> offsets.committed().isKnown())) {
       return this;
     }
     if (!newId.equals(id)) {
@@ -55,7 +56,7 @@ public record OffsetHistory(
         known.isEmpty()
             && unusedSince != null
             && observation.partitions().values().stream()
-                .allMatch(one -> one.committed().value() < 0);
+                .allMatch(offsets -> offsets.committed().value() < 0);
     var next = new HashMap<Partition, KnownOffset>();
     observation
         .partitions()

@@ -27,7 +27,7 @@ public record OffsetOrigins(
    */
   Optional<String> copiedFrom() {
     return metadata.values().stream()
-        .filter(one -> one.isOfAnotherCluster(clusterId))
+        .filter(commit -> commit.isOfAnotherCluster(clusterId))
         .map(CommitMetadata::clusterId)
         .sorted()
         .findFirst();

@@ -23,7 +23,7 @@ public record ReachedOffset(long offset, String topicId, String request, long re
 
   /** The sum of the offsets, with hashes of the topics and the requests. */
   static ReachedOffset sumOf(Collection<ReachedOffset> all) {
-    var knowsTopics = all.stream().noneMatch(one -> one.topicId.isEmpty());
+    var knowsTopics = all.stream().noneMatch(reached -> reached.topicId.isEmpty());
     return new ReachedOffset(
         all.stream().mapToLong(ReachedOffset::offset).sum(),
         knowsTopics ? hashOf(all.stream().map(ReachedOffset::topicId)) : "",

@@ -71,7 +71,8 @@ public record StagePod(
    */
   public boolean mayCommit() {
     return isReady()
-        || problem.isEmpty() && report().map(one -> one.counters().recordsIn() > 0).orElse(true);
+        || problem.isEmpty()
+            && report().map(report -> report.counters().recordsIn() > 0).orElse(true);
   }
 
   public boolean mayHaveCommittedSince(Instant time) {

@@ -57,8 +57,9 @@ final class ReportedStages {
                 stage ->
                     reported.stream()
                         .anyMatch(
-                            one ->
-                                stage.name().equals(one.name) && stage.group().equals(one.group)))
+                            status ->
+                                stage.name().equals(status.name)
+                                    && stage.group().equals(status.group)))
             .toList();
     return running.size() == reported.size() ? Optional.of(latest.with(running)) : Optional.empty();
   }

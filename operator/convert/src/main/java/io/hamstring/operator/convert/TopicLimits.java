@@ -27,7 +27,7 @@ record TopicLimits(ConfigNode topics) {
   /** Writes {@code partitions} and {@code config} of {@code spec.kafka.topics}. */
   void addTo(ObjectNode spec, ConversionResult result) {
     var merged = new ArrayList<String>();
-    var counts = sections().flatMap(each -> each.at("partitions").number().stream()).toList();
+    var counts = sections().flatMap(section -> section.at("partitions").number().stream()).toList();
     int partitions =
         counts.stream()
             .max(Integer::compare)
@@ -39,9 +39,11 @@ record TopicLimits(ConfigNode topics) {
     }
     topics.at("config").raw().stream()
         .flatMap(JsonNode::propertyStream)
-        .forEach(each -> spec.withObject("/config").put(each.getKey(), each.getValue().asText()));
+        .forEach(
+            setting ->
+                spec.withObject("/config").put(setting.getKey(), setting.getValue().asText()));
     for (var key : RETENTION) {
-      var limits = sections().flatMap(each -> each.at("config", key).raw().stream()).toList();
+      var limits = sections().flatMap(section -> section.at("config", key).raw().stream()).toList();
       // Without a general limit, the other topics use the broker's default, which can be larger.
       if (spec.path("config").has(key) && limits.stream().distinct().count() > 1) {
         var largest = limits.stream().max(BY_SIZE).orElseThrow().asText();

@@ -30,8 +30,8 @@ record GroupProgressReader(Admin admin, int timeoutMs) {
         partitions.stream()
             .collect(
                 Collectors.toMap(
-                    one -> new TopicPartition(one.topic(), one.number()),
-                    one -> OffsetSpec.latest()));
+                    partition -> new TopicPartition(partition.topic(), partition.number()),
+                    partition -> OffsetSpec.latest()));
     var ends =
         admin.listOffsets(
             latest, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED).timeoutMs(timeoutMs));

@@ -89,9 +89,10 @@ public final class KafkaStageGroup implements StageGroup {
                 topic
                     .partitions()
                     .forEach(
-                        one ->
+                        info ->
                             ids.put(
-                                new Partition(name, one.partition()), topic.topicId().toString())));
+                                new Partition(name, info.partition()),
+                                topic.topicId().toString())));
     var starts = offsets(ids.keySet(), OffsetSpec.earliest());
     var ends = offsets(ids.keySet(), OffsetSpec.latest());
     var logs = new TreeMap<Partition, Log>();
@@ -281,7 +282,7 @@ public final class KafkaStageGroup implements StageGroup {
     for (int attempt = 0; attempt < MAX_READ_ATTEMPTS && verdict == Verdict.STALE; attempt++) {
       staleGuard.reset();
       var response = request.get();
-      if (!dependsOnTheBroker(response)) {
+      if (!mayBeStale(response)) {
         return await(what, response);
       }
       var brokers = await(what, admin.describeCluster().nodes());
@@ -297,7 +298,7 @@ public final class KafkaStageGroup implements StageGroup {
    * Waits for the response, and returns whether a stale broker could have made it wrong. That
    * includes a missing topic, which may be newer than a stale broker's metadata.
    */
-  private static boolean dependsOnTheBroker(Future<?> response) {
+  private static boolean mayBeStale(Future<?> response) {
     try {
       response.get();
       return true;

@@ -140,7 +140,7 @@ public record LiveStageReader(
                       .filter(any -> worker.hasFreshReport(now, maxAge));
               var withLag =
                   report.stream()
-                      .flatMap(one -> one.partitions().stream())
+                      .flatMap(fresh -> fresh.partitions().stream())
                       .map(Partition::of)
                       .filter(owned -> seen.lagOf(owned).toOptional().orElse(0) > 0)
                       .map(Partition::toString)

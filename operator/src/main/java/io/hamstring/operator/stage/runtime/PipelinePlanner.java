@@ -259,7 +259,9 @@ public final class PipelinePlanner {
                       ? fallbacks.missingObject(namespace, template)
                       : Optional.<String>empty();
               var isOnPoisonOnly =
-                  wanted.filter(one -> isOnPoisonOnly(inputs, template, one)).isPresent();
+                  wanted
+                      .filter(candidate -> isOnPoisonOnly(inputs, template, candidate))
+                      .isPresent();
               var secrets = fallbacks.secretsHash(PipelineKey.of(inputs.pipeline()), template);
               var hasOtherSecrets =
                   secrets
@@ -314,14 +316,22 @@ public final class PipelinePlanner {
             .map(ProvenTemplate::template);
     var hash =
         live.map(
-            one -> one.object().getMetadata().getAnnotations().get(RolloutConfigMap.FALLBACK_HASH));
+            deployment ->
+                deployment
+                    .object()
+                    .getMetadata()
+                    .getAnnotations()
+                    .get(RolloutConfigMap.FALLBACK_HASH));
     return Stream.concat(
             known.stream(),
             reader.configMapOf(inputs.pipeline(), name).fallbackWith(hash.orElse(null)).stream())
         .filter(template -> PodTemplates.versionOf(template).equals(history.proven()))
         .findFirst()
         .or(() -> current)
-        .or(() -> live.flatMap(one -> fallbacks.inReplicaSets(one.object(), history.proven())));
+        .or(
+            () ->
+                live.flatMap(
+                    deployment -> fallbacks.inReplicaSets(deployment.object(), history.proven())));
   }
 
   private PlannedStage withObjects(
@@ -338,18 +348,18 @@ public final class PipelinePlanner {
     var template =
         Stream.of(wanted, inputs.proven().flatMap(ProvenTemplate::renewal))
             .flatMap(Optional::stream)
-            .filter(one -> PodTemplates.versionOf(one).equals(plan.version()))
+            .filter(candidate -> PodTemplates.versionOf(candidate).equals(plan.version()))
             .findFirst()
             .or(() -> fallback.filter(any -> history.state() == VersionState.ROLLED_BACK));
     return new PlannedStage(
         inputs.stage(),
         plan,
         template.map(
-            one ->
+            chosen ->
                 demandOf(inputs.stage())
                     .deadLetters()
-                    .map(range -> PodTemplates.withDeadLetters(one, range))
-                    .orElse(one)),
+                    .map(range -> PodTemplates.withDeadLetters(chosen, range))
+                    .orElse(chosen)),
         fallback,
         live,
         inputs
