@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Translates {@code NO_PROXY} for fabric8 7.9.0, which fails at entries that kubectl accepts. */
+/** Translates {@code NO_PROXY} for fabric8 7.9.0, which fails on entries that kubectl accepts. */
 final class NoProxyList {
 
   private static final Logger LOG = LoggerFactory.getLogger(NoProxyList.class);

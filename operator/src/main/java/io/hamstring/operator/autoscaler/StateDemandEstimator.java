@@ -67,7 +67,8 @@ final class StateDemandEstimator {
                       partition.waiting() == null || waitsFor(partition, WaitCause.STATE_RESTORE));
       for (var partition : owned) {
         if (waitsFor(partition, WaitCause.STATE_MEMORY)) {
-          // A worker also blocks a partition briefly while it removes expired entries.
+          // A brief block does not count, because a worker also blocks a partition while it removes
+          // expired entries.
           boolean hasLasted =
               steadySince.filter(since -> !partition.waiting().since().isAfter(since)).isPresent();
           var reason =

@@ -45,7 +45,7 @@ public final class Supervisors {
 
   /**
    * Closes the supervisor of a deleted pipeline, before a successor can be created. Returns whether
-   * it had one.
+   * the pipeline had a supervisor.
    */
   public boolean close(PipelineKey pipeline) {
     var isSupervised = pipelines.containsKey(pipeline);

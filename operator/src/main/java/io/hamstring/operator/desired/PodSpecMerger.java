@@ -8,7 +8,7 @@ import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.WorkerPodOverrides;
 import java.util.ArrayList;
 
-/** Applies the pod settings of a spec to the defaults of the operator. */
+/** Merges the pod settings of a spec over the operator's defaults. */
 final class PodSpecMerger {
 
   private static final String JVM_OPTIONS = "_JAVA_OPTIONS";

@@ -10,6 +10,9 @@ public enum Strategy {
   STOP_FIRST,
   /** All old pods are terminated at once, because they do not work. */
   REPLACE_ALL,
-  /** No new pod starts until all old ones are gone, because both would process each record. */
+  /**
+   * No new pod starts until all old ones are gone, because old and new pods would each process
+   * every record.
+   */
   RECREATE
 }

@@ -189,7 +189,8 @@ record WorkerPodDefaults(
               .build());
     }
     if (roleSecret != null) {
-      // Without the Secret, the worker starts and joins the group on its own.
+      // The volume is optional: without the Secret, the worker starts and joins the group without
+      // waiting for a role.
       volumes.add(
           volume("role-token")
               .withNewSecret()

@@ -17,14 +17,14 @@ import java.util.Set;
 public final class OwnPods {
 
   /**
-   * How long an unused pod is still remembered. A poll lists an open transaction only after some
-   * seconds, and may itself be late.
+   * How long a pod is remembered after it was deleted and Kafka stopped listing it. A poll lists a
+   * transaction only after it has been open for some seconds, and the poll itself may be late.
    */
   private static final Duration RETENTION = Duration.ofMinutes(2);
 
   /**
-   * The most deleted pods that are stored while the operator cannot read the consumer group. This
-   * limits the size of the status.
+   * The maximum number of deleted pods that are stored while the operator cannot read the consumer
+   * group. This limits the size of the status.
    */
   static final int MAX_DELETED = 100;
 

@@ -30,8 +30,8 @@ final class UnresponsiveTimeouts {
   private static final Duration START_TIME = Duration.ofMinutes(1);
 
   /**
-   * The absence that is recorded for a worker that commits without answering. It exceeds every
-   * timeout.
+   * The absence recorded for a worker that keeps committing but does not respond to the operator.
+   * It exceeds every timeout.
    */
   private static final Duration ENDLESS = Duration.ofDays(1);
 
@@ -63,8 +63,8 @@ final class UnresponsiveTimeouts {
   }
 
   /**
-   * Prevents another fencing of this pod until it answers. If its worker joins the group again
-   * without answering, it was not frozen.
+   * Prevents this pod from being fenced again until it responds. If its worker rejoins the group
+   * without responding, it was not frozen.
    */
   void onFenced(String pod) {
     leftToKafka.add(pod);

@@ -16,7 +16,10 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class StaleLogEndFilter {
 
-  /** {@code KafkaHistory} reports a truncation that this many consecutive polls show. */
+  /**
+   * The number of consecutive polls that must show a truncation before {@code KafkaHistory} reports
+   * it.
+   */
   private static final int POLLS_TO_REPORT = 2;
 
   /** Reads offsets from the current leaders, and omits partitions that it cannot verify. */
@@ -73,7 +76,7 @@ final class StaleLogEndFilter {
     this.lookup = lookup;
   }
 
-  /** Forgets all other partitions. */
+  /** Discards the history of all partitions except these. */
   void retain(Set<TopicPartition> partitions) {
     histories.keySet().retainAll(partitions);
   }

@@ -41,7 +41,7 @@ public final class PipelineReplays {
   private volatile List<Replay> latest;
   private volatile List<Replay> stored;
 
-  /** Continues from the status of the resource. */
+  /** Resumes from the replays that are stored in the status. */
   public PipelineReplays(List<Replay> stored) {
     this.latest = stored;
     this.stored = stored;

@@ -42,7 +42,7 @@ public record Replay(
     /** Nothing has happened, because the request could not be checked yet or has to wait. */
     PENDING("Pending"),
     STOPPING("Stopping"),
-    /** The workers are stopped, and the offsets are final. */
+    /** The workers are stopped, and the final offsets are being committed. */
     COMMITTING("Committing"),
     /** The workers process dead letters. */
     RUNNING("Running"),

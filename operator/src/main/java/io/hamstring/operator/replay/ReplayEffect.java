@@ -12,7 +12,9 @@ public final class ReplayEffect {
   private static final String CLEARED = " is cleared";
   private static final String REFILLED = ", and filled";
 
-  /** These built-in stages fill an empty state from the records before their offset. */
+  /**
+   * These built-in stages rebuild an empty state from the records before their offset (look-back).
+   */
   private static final Set<StageType> WITH_LOOK_BACK =
       Set.of(StageType.DETECTOR, StageType.ALERTER);
 
@@ -63,7 +65,9 @@ public final class ReplayEffect {
         + (passed == 0 ? "" : ", and never process up to " + passed + " others");
   }
 
-  /** Only its workers know whether a custom stage has state. */
+  /**
+   * Describes the effect on the state. Only the workers know whether a custom stage is stateful.
+   */
   private static String effectOnState(Replay replay, PipelineStage stage, StageWorkers workers) {
     long moved = replay.moves().stream().filter(move -> move.from() != move.to()).count();
     if (moved == 0) {

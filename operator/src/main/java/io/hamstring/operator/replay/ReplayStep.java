@@ -49,7 +49,8 @@ record ReplayStep(
    */
   Replay after(Replay replay, ReplayRequest request) {
     try {
-      // Some offsets may be committed already.
+      // Finish the commit even if the request was withdrawn, because some offsets may already be
+      // committed.
       if (replay.phase() == Replay.Phase.COMMITTING) {
         return commit(replay);
       }

@@ -57,7 +57,7 @@ public final class ErrorBoundary {
     return call(pipeline, () -> Optional.of(work.get()), bug -> Optional.empty());
   }
 
-  /** Does work that has no result. */
+  /** Runs work that has no result. An error is only logged and counted. */
   public static void run(PipelineKey pipeline, Runnable work) {
     attempt(
         pipeline,

@@ -20,7 +20,7 @@ public final class RequestThreads implements Executor, AutoCloseable {
   // The threads that are handling a request, the oldest request first.
   private final Set<Thread> busy = new LinkedHashSet<>();
 
-  /** Starts threads with this name when they are needed. */
+  /** Creates the executor, which starts threads with this name on demand. */
   public RequestThreads(String name) {
     threads = Executors.newCachedThreadPool(new DaemonThreads(name));
   }

@@ -65,7 +65,7 @@ final class PodTemplateParser {
 
   private PodTemplateParser() {}
 
-  /** Reads the overrides of a stage; the template for all stages may be null. */
+  /** Reads a stage's pod overrides. {@code common}, the template for all stages, may be null. */
   static WorkerPodOverrides read(
       WorkerTemplate common, StageGraph.Node stage, ProblemCollector problems) {
     var sidecar =

@@ -58,7 +58,8 @@ public record FailedSpec(
     if (required.isEmpty() || request.annotations().trusts(request.version())) {
       return with(request.version(), null, false);
     }
-    // A restart skips a failed renewal, because the new values may only suit the latest spec.
+    // The restart annotation skips a failed renewal, because the new Secret values may work only
+    // with the latest spec.
     var isSkipped =
         required.get().equals(renewal)
             && (!isRenewing

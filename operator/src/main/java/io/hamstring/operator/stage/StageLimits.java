@@ -3,13 +3,14 @@ package io.hamstring.operator.stage;
 import java.time.Duration;
 
 /**
- * How long the operator waits during a rollout.
+ * The time limits of a rollout.
  *
- * @param start for a pod that cannot start yet; a new node takes minutes
- * @param startWithoutWorkers the same after an error, while no other worker is ready; also the time
- *     that the operator has to create the topic of a new lookup table
- * @param broken until a version without a ready worker counts as broken; longer than a restart
- * @param retry from a rollback to the next trial of the failed version
+ * @param start how long to wait for a pod that cannot start yet; provisioning a node takes minutes
+ * @param startWithoutWorkers how long to wait for a pod that has an error while no other worker is
+ *     ready; also the time that the operator has to create the topic of a new lookup table
+ * @param broken how long a version can have no ready worker before it counts as broken; longer than
+ *     a restart
+ * @param retry the time from a rollback to the next trial of the failed version
  */
 public record StageLimits(
     Duration start, Duration startWithoutWorkers, Duration broken, Duration retry) {

@@ -34,7 +34,10 @@ public record SecretGracePeriod(long generation, Instant endsAt, boolean isActiv
     return new SecretGracePeriod(current, end, now.isBefore(end));
   }
 
-  /** Neither an operator restart nor a deleted Secret clears an existing stall. */
+  /**
+   * Whether the status already reports this generation as stalled. A new grace period, after an
+   * operator restart or a deleted Secret, must not clear that.
+   */
   private static boolean isStalled(HamstringPipelineStatus status, long generation) {
     return status != null
         && status.conditions != null

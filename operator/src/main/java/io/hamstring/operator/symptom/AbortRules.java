@@ -14,7 +14,9 @@ import java.util.Optional;
  */
 final class AbortRules {
 
-  /** The fewest aborted transactions that raise the symptom. Fewer are normal. */
+  /**
+   * The minimum number of aborted transactions that raises the symptom. Fewer aborts are normal.
+   */
   private static final int MIN_ABORTS = 3;
 
   /**

@@ -25,8 +25,9 @@ final class DataLossRules {
 
   /**
    * The condition of a running stage. A replaced cluster takes precedence over the workers'
-   * reports, because a worker mistakes it for recreated topics. A worker knows more about a
-   * truncated log, but its earlier reports must not hide a later restore.
+   * reports, because a worker mistakes it for recreated topics. For a truncated log, the workers'
+   * more detailed reports take precedence, unless they predate the loss and would hide a later
+   * Kafka restore.
    */
   static ObservedCondition dataLoss(StageEvidence evidence) {
     var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));

@@ -11,7 +11,8 @@ import java.util.Optional;
 final class DatabaseRules {
 
   /**
-   * The most workers that a message quotes, so that it stays within the size limit of a condition.
+   * The maximum number of workers that a message quotes, so that the message stays within the size
+   * limit of a condition.
    */
   private static final int MAX_WORKERS = 10;
 

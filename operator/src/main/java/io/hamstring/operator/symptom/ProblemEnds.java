@@ -114,8 +114,8 @@ record ProblemEnds(StageEvidence evidence) {
   }
 
   /**
-   * Whether a worker again reports a waiting record in this partition. The rules then have the
-   * newer cause.
+   * Whether a worker reports a blocking record in this partition again, in which case the rules
+   * detect the current cause.
    */
   private boolean isReportedAgain(WaitingRecord record) {
     return Stream.of(SymptomType.POISON_RECORDS, SymptomType.DEAD_LETTER_UNAVAILABLE)

@@ -25,7 +25,7 @@ public record StagePace(
 
   public static final StagePace UNLIMITED = new StagePace(Duration.ZERO, 0, false);
 
-  /** The pace of a stage without a freshness objective. */
+  /** The pace of a stage without {@code maxWait}. */
   public StagePace(Duration batchTimeout, int maxRecordsPerSecond, boolean oldestFirst) {
     this(batchTimeout, maxRecordsPerSecond, oldestFirst, Optional.empty());
   }

@@ -70,7 +70,7 @@ record WriteFailures(String pod, String detail, Duration lasted) {
 
   /**
    * Whether this cause means that Kafka did not answer. A lost producer counts only during an
-   * outage, because both an unanswered abort and fencing end that way.
+   * outage, because it can result from fencing as well as from an unanswered abort.
    */
   private static boolean lacksAnswer(FailureKind cause, boolean isOutage) {
     return NO_ANSWER.contains(cause) || isOutage && cause == FailureKind.PRODUCER_LOST;

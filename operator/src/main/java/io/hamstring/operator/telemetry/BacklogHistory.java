@@ -21,7 +21,7 @@ public final class BacklogHistory {
   /** Enough samples to cover more than a day. */
   private static final int MAX_SAMPLES = 100;
 
-  /** The distance between two samples is at most their age divided by this. */
+  /** The gap between two samples is kept to at most their age divided by this value. */
   private static final int RESOLUTION = 6;
 
   /** After a longer gap between samples, the arrival times are unknown and the history restarts. */

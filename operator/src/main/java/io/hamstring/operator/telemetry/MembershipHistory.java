@@ -186,7 +186,10 @@ record MembershipHistory(
         && worker.lastEnd().at() != null;
   }
 
-  /** The kubelet sometimes restarts a container and leaves its {@code lastState} empty. */
+  /**
+   * Whether the worker process changed without a reported termination. The kubelet sometimes
+   * restarts a container and leaves its {@code lastState} empty.
+   */
   private static boolean hasUnseenEnd(WorkerObservation before, WorkerObservation worker) {
     return before != null
         && before.report() != null
@@ -333,7 +336,10 @@ record MembershipHistory(
         unansweredAt);
   }
 
-  /** Two polls can each show one container of a pod whose worker and sidecar ended together. */
+  /**
+   * Whether two losses are the worker's and the sidecar's side of one crash, which two polls can
+   * observe separately.
+   */
   private static boolean isSameCrash(MembershipLoss one, MembershipLoss other) {
     return one.pod().equals(other.pod())
         && !Objects.equals(one.sidecar(), other.sidecar())

@@ -40,7 +40,8 @@ public record MembershipLoss(
   }
 
   /**
-   * How the membership ended. The status stores the names, and earlier releases know only these.
+   * How the membership ended. The status stores the constant names, and earlier releases can read
+   * only the existing ones.
    */
   public enum Cause {
     OUT_OF_MEMORY,

@@ -27,11 +27,11 @@ public record StagePod(
   }
 
   /**
-   * What the last poll has found.
+   * The result of the last poll of the pod's worker.
    *
    * @param wasReady whether the pod was ready at that time
-   * @param report empty if the worker has not answered lately
-   * @param partitionWithLag one of the worker's partitions in which records wait
+   * @param report empty if the worker has not responded recently
+   * @param partitionWithLag one of the worker's partitions that has lag
    * @param failedRecord the latest record that failed its trial; not reported before 0.5.0
    * @param hasAnswered false if the report is missing or comes from an earlier poll
    * @param tables empty for a stage without lookup tables

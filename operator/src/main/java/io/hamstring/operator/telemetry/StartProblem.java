@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * Why a pod does not run, or why Kubernetes cannot create it.
  *
- * @param specAdvice generic advice to correct the spec, or empty. It is wrong for a rollout that no
- *     edit has caused.
+ * @param specAdvice generic advice to correct the spec, or empty. It does not apply to a rollout
+ *     that was not caused by a spec edit.
  */
 public record StartProblem(Kind kind, String reason, String specAdvice, Instant since) {
 
@@ -47,7 +47,7 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
     return cause == WaitCause.TABLE_TOO_LARGE ? Kind.INVALID : Kind.TABLE_LOADING;
   }
 
-  /** Whether the pod only waits for a node, for room, for its image or for a lookup table. */
+  /** Whether the pod only waits for a node, for capacity, for its image or for a lookup table. */
   public boolean isOnlyWaiting() {
     return kind == Kind.SLOW
         || kind == Kind.NO_NODE

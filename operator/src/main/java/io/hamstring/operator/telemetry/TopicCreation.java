@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The operator's latest creation of a stage's topics. A worker keeps reporting a missing topic
- * during its backoff, so its report counts only after another attempt.
+ * Tracks when the operator last created topics for a stage. A worker keeps reporting a missing
+ * topic during its backoff, so that report counts only after the worker has retried.
  *
  * @param at the time of the poll that created a topic, or null if none did
- * @param outdatedAttempts per worker process, the attempt in its first report after that poll, or
- *     {@link #NO_ATTEMPT} once the process has moved on. The report of that poll itself is too
- *     early, because the worker can fail once more before the topic exists
+ * @param outdatedAttempts per worker process, the attempt number in its first report after that
+ *     poll, or {@link #NO_ATTEMPT} once the process has retried or recovered. The report of that
+ *     poll itself is too early, because the worker can fail once more before the topic exists
  */
 public record TopicCreation(Instant at, Map<String, Integer> outdatedAttempts) {
 

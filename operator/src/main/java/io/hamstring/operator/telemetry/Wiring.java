@@ -21,7 +21,10 @@ public record Wiring(Set<String> brokers, String group, Set<String> inputs, Set<
         stage.outputs().stream().map(WorkerSettings.Output::topic).collect(Collectors.toSet()));
   }
 
-  /** Why a version with this wiring cannot stand in for one with the other; empty if it can. */
+  /**
+   * Why a version with this wiring cannot replace a version with the {@code other} wiring; empty if
+   * it can.
+   */
   public Optional<String> differenceFrom(Wiring other) {
     if (Collections.disjoint(brokers, other.brokers)) {
       return Optional.of("it uses different bootstrap servers");

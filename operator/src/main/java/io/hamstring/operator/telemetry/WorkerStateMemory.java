@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 public record WorkerStateMemory(
     long totalBytes, long limit, Optional<StateUsage> usage, OptionalLong containerLimit) {
 
-  /** A suggested memory limit leaves the state at most this full, below the warning threshold. */
+  /**
+   * The maximum state memory usage that a suggested memory limit aims for. It is below the warning
+   * threshold.
+   */
   private static final double TARGET_RATIO = 0.7;
 
   /** The ratio of container memory to state memory with default settings. */

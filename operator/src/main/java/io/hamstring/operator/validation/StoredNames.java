@@ -57,7 +57,7 @@ public final class StoredNames {
     return index.candidatesFor(names).stream().flatMap(key -> stored.apply(key).stream()).toList();
   }
 
-  /** Adds names that no stored spec shows. */
+  /** Adds names that do not appear in any stored spec. */
   void add(PipelineKey pipeline, Collection<String> names) {
     index.add(pipeline, names);
   }

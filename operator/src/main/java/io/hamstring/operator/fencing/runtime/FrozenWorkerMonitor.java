@@ -39,8 +39,8 @@ import java.util.concurrent.TimeUnit;
 final class FrozenWorkerMonitor implements Heartbeats.Listener {
 
   /**
-   * The most workers that are checked at a time. It covers two nodes with the default limit of 110
-   * pods; more checks would delay the fencing of dead workers.
+   * The maximum number of workers that are checked concurrently. It covers two nodes with the
+   * default limit of 110 pods; more checks would delay the fencing of dead workers.
    */
   private static final int MAX_SUSPECTS = 256;
 

@@ -40,7 +40,10 @@ public final class AdminClientFactory {
   private final GuardedMemoryPool guard;
   private final LogContext logContext;
 
-  /** The client refuses each response whose size in bytes {@code acceptsSize} does not accept. */
+  /**
+   * Creates a factory whose clients refuse any response for which {@code acceptsSize} rejects the
+   * size in bytes.
+   */
   public AdminClientFactory(
       Map<String, Object> settings, HostLookup resolver, IntPredicate acceptsSize) {
     this.config = new AdminClientConfig(settings);
@@ -68,7 +71,7 @@ public final class AdminClientFactory {
     }
   }
 
-  /** Kafka's method that takes a network client is not public. */
+  /** Uses reflection, because Kafka's factory method that takes a network client is not public. */
   private Admin adminOn(AdminMetadataManager metadata, KafkaClient network)
       throws ReflectiveOperationException {
     var create =

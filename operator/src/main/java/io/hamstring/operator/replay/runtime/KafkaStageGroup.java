@@ -163,7 +163,10 @@ public final class KafkaStageGroup implements StageGroup {
     return committed;
   }
 
-  /** The client leaves out a partition with a pending offset, as if it had none. */
+  /**
+   * Compares two reads, because the admin client omits a partition with a pending offset as if it
+   * had none.
+   */
   @Override
   public Map<Partition, Offset> stableOffsets() {
     var stable = committed(new ListConsumerGroupOffsetsOptions().requireStable(true));

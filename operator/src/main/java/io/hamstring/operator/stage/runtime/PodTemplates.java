@@ -121,7 +121,7 @@ final class PodTemplates {
     return template;
   }
 
-  /** A live template without what a replay or Kubernetes has added. */
+  /** Returns a live template without the additions of a replay or of Kubernetes. */
   static PodTemplateSpec versionOnly(PodTemplateSpec live) {
     var template = JSON.clone(live);
     template.getMetadata().getLabels().remove("pod-template-hash");
