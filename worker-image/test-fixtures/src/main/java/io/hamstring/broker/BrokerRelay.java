@@ -13,8 +13,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ServerSocketFactory;
@@ -28,11 +32,16 @@ import javax.net.ssl.SSLContext;
 public final class BrokerRelay implements AutoCloseable {
   private static final short SASL_HANDSHAKE = 17;
   private static final byte[] HOST = ServerProcess.HOST.getBytes(StandardCharsets.US_ASCII);
+  private static final Interceptor FORWARD = (request, broker) -> broker.send(request);
 
   private final Map<Integer, ServerSocket> listeners = new LinkedHashMap<>();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final SocketFactory toBrokers;
-  private final Interceptor interceptor;
+  private final Executor threads;
+  private volatile Duration roundTrip = Duration.ZERO;
+
+  /** An answer on its way to the client. An empty message follows the last one. */
+  private record Answer(byte[] message, long dueAt) {}
 
   /** Gets each request without its length, on the thread of its connection. */
   @FunctionalInterface
@@ -50,7 +59,7 @@ public final class BrokerRelay implements AutoCloseable {
     byte[] send(byte[] request) throws IOException;
   }
 
-  /** Makes each request take this much longer. */
+  /** Makes each request take this much longer, so the requests of a connection queue up. */
   public static Interceptor slowNetwork(Duration roundTrip) {
     return (request, broker) -> {
       Thread.sleep(roundTrip.toMillis());
@@ -75,7 +84,13 @@ public final class BrokerRelay implements AutoCloseable {
    */
   public BrokerRelay(String servers, SSLContext tls, Interceptor interceptor, Executor threads)
       throws IOException {
-    this.interceptor = interceptor;
+    this(servers, tls, threads, server -> interceptor);
+  }
+
+  private BrokerRelay(
+      String servers, SSLContext tls, Executor threads, Function<String, Interceptor> interceptors)
+      throws IOException {
+    this.threads = threads;
     toBrokers = tls == null ? SocketFactory.getDefault() : tls.getSocketFactory();
     var toClients = tls == null ? ServerSocketFactory.getDefault() : tls.getServerSocketFactory();
     for (var server : servers.split(",")) {
@@ -83,7 +98,27 @@ public final class BrokerRelay implements AutoCloseable {
       listeners.put(
           port, toClients.createServerSocket(0, 50, InetAddress.getByName(ServerProcess.HOST)));
     }
-    listeners.forEach((port, listener) -> threads.execute(() -> accept(listener, port, threads)));
+    for (var server : servers.split(",")) {
+      threads.execute(() -> accept(portOf(server), interceptors.apply(server)));
+    }
+  }
+
+  /** A relay that intercepts only the requests to one of the brokers. */
+  public static BrokerRelay intercepting(
+      String servers, String server, Interceptor interceptor, Executor threads) throws IOException {
+    return new BrokerRelay(
+        servers, null, threads, each -> each.equals(server) ? interceptor : FORWARD);
+  }
+
+  /**
+   * A relay that delays each answer as a long distance does. Unlike with {@link #slowNetwork},
+   * several requests of a connection can be in transit at the same time.
+   */
+  public static BrokerRelay distant(String servers, Duration roundTrip, Executor threads)
+      throws IOException {
+    var relay = new BrokerRelay(servers, null, FORWARD, threads);
+    relay.roundTrip = roundTrip;
+    return relay;
   }
 
   public String bootstrapServers() {
@@ -92,12 +127,13 @@ public final class BrokerRelay implements AutoCloseable {
         .collect(Collectors.joining(","));
   }
 
-  private void accept(ServerSocket listener, int brokerPort, Executor threads) {
+  private void accept(int brokerPort, Interceptor interceptor) {
+    var listener = listeners.get(brokerPort);
     try {
       while (!listener.isClosed()) {
         var client = listener.accept();
         sockets.add(client);
-        threads.execute(() -> serve(client, brokerPort));
+        threads.execute(() -> serve(client, brokerPort, interceptor));
       }
     } catch (IOException expected) {
       // The relay was closed.
@@ -117,7 +153,11 @@ public final class BrokerRelay implements AutoCloseable {
   }
 
   /** Like a broker, it handles the requests of a connection one after another. */
-  private void serve(Socket client, int brokerPort) {
+  private void serve(Socket client, int brokerPort, Interceptor interceptor) {
+    var inTransit = new LinkedBlockingQueue<Answer>();
+    if (!roundTrip.isZero()) {
+      threads.execute(() -> deliver(inTransit, client));
+    }
     try (client;
         var broker = toBrokers.createSocket(ServerProcess.HOST, brokerPort)) {
       client.setTcpNoDelay(true);
@@ -129,7 +169,11 @@ public final class BrokerRelay implements AutoCloseable {
           };
       var answer = interceptor.exchange(read(client), forward);
       while (answer != null) {
-        write(client, answer);
+        if (roundTrip.isZero()) {
+          write(client, answer);
+        } else {
+          inTransit.add(new Answer(answer, System.nanoTime() + roundTrip.toNanos()));
+        }
         answer = interceptor.exchange(read(client), forward);
       }
       client.getInputStream().transferTo(OutputStream.nullOutputStream());
@@ -138,7 +182,21 @@ public final class BrokerRelay implements AutoCloseable {
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     } finally {
+      inTransit.add(new Answer(new byte[0], 0));
       sockets.remove(client);
+    }
+  }
+
+  private static void deliver(BlockingQueue<Answer> inTransit, Socket client) {
+    try {
+      for (var next = inTransit.take(); next.message.length > 0; next = inTransit.take()) {
+        TimeUnit.NANOSECONDS.sleep(next.dueAt - System.nanoTime());
+        write(client, next.message);
+      }
+    } catch (IOException expected) {
+      // The client has closed the connection.
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
     }
   }
 
