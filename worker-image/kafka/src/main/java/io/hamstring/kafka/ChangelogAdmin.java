@@ -1,5 +1,7 @@
 package io.hamstring.kafka;
 
+import java.util.HashSet;
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.ChangelogSettings;
 import io.hamstring.contract.names.ChangelogTopics;
@@ -41,11 +43,6 @@ import org.slf4j.LoggerFactory;
 final class ChangelogAdmin {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangelogAdmin.class);
-  private static final int TIMEOUT_MILLIS = 5_000;
-
-  /** Restores wait for this request, so a partition without a leader must not delay it long. */
-  private static final int QUICK_TIMEOUT_MILLIS = 1_000;
-
   private static final int DEFAULT_MAX_REQUEST_BYTES = 1 << 20;
 
   /** The partitions of a topic share one answer. */
@@ -56,18 +53,39 @@ final class ChangelogAdmin {
 
   private record KnownSettings(String topicId, ChangelogSettings settings, long until) {}
 
+  /**
+   * The timeouts of the reads. They outlast a client, because it is replaced after a failure.
+   *
+   * @param ranges also limits one call of {@link ChangelogFetch}
+   * @param logEnds short at first, because restores wait for this request
+   */
+  record Timeouts(AdaptiveTimeout topics, AdaptiveTimeout ranges, AdaptiveTimeout logEnds) {
+
+    Timeouts() {
+      this(
+          new AdaptiveTimeout(Duration.ofSeconds(5)),
+          new AdaptiveTimeout(Duration.ofSeconds(5)),
+          new AdaptiveTimeout(Duration.ofSeconds(1)));
+    }
+  }
+
   private final Admin admin;
+  private final Timeouts timeouts;
   private final WorkerSettings.Stage stage;
   private final Map<String, String> producerConfig;
   private final String user;
   private final Map<String, KnownSettings> knownSettings = new HashMap<>();
+
+  /** As of each topic's latest description. More time would not help these partitions. */
+  private final Set<TopicPartition> withoutLeader = new HashSet<>();
 
   /**
    * @param producerConfig the user's settings of the producer
    * @param user the worker's Kafka principal, for messages
    */
   ChangelogAdmin(
-      Admin admin, WorkerSettings.Stage stage, Map<String, String> producerConfig, String user) {
+      Admin admin, Timeouts timeouts, WorkerSettings.Stage stage, Map<String, String> producerConfig, String user) {
+ this.timeouts = timeouts;
     this.admin = admin;
     this.stage = stage;
     this.producerConfig = producerConfig;
@@ -106,7 +124,7 @@ final class ChangelogAdmin {
     var values = new HashMap<String, String>();
     var lifetime = SETTINGS_LIFETIME;
     try {
-      var options = new DescribeConfigsOptions().timeoutMs(TIMEOUT_MILLIS);
+      var options = new DescribeConfigsOptions().timeoutMs(timeouts.topics.millis());
       KafkaOffsetReader.await(admin.describeConfigs(List.of(resource), options).all())
           .get(resource)
           .entries()
@@ -133,7 +151,7 @@ final class ChangelogAdmin {
     var entry = new ConfigEntry(ChangelogSettings.TOMBSTONE_RETENTION, ChangelogSettings.ONE_DAY);
     var change = List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET));
     try {
-      var options = new AlterConfigsOptions().timeoutMs(TIMEOUT_MILLIS);
+      var options = new AlterConfigsOptions().timeoutMs(timeouts.topics.millis());
       KafkaOffsetReader.await(admin.incrementalAlterConfigs(Map.of(topic, change), options).all());
       LOG.info("increased {} of changelog topic {} to 1 day", entry.name(), topic.name());
       return true;
@@ -209,8 +227,8 @@ final class ChangelogAdmin {
 
   /** Asks for the first offsets and the high watermarks. Each leader responds in its own time. */
   Map<TopicPartition, Future<OffsetSnapshot.Range>> ranges(Set<TopicPartition> partitions) {
-    var starts = listOffsets(partitions, OffsetSpec.earliest(), TIMEOUT_MILLIS);
-    var ends = listOffsets(partitions, OffsetSpec.latest(), TIMEOUT_MILLIS);
+    var starts = listOffsets(partitions, OffsetSpec.earliest(), timeouts.ranges.millis());
+    var ends = listOffsets(partitions, OffsetSpec.latest(), timeouts.ranges.millis());
     var ranges = new HashMap<TopicPartition, Future<OffsetSnapshot.Range>>();
     for (var partition : partitions) {
       var start = starts.partitionResult(partition).toCompletionStage();
@@ -223,9 +241,23 @@ final class ChangelogAdmin {
     return ranges;
   }
 
+  /** The timeout of {@link #ranges}. The caller adapts it. */
+  AdaptiveTimeout rangeTimeout() {
+    return timeouts.ranges;
+  }
+
+  boolean hasLeader(TopicPartition partition) {
+    return !withoutLeader.contains(partition);
+  }
+
   /** See {@link ChangelogReader#logEnds}. */
   Map<Partition, LogEnd> logEnds(Set<Partition> changelogs) {
-    return KafkaOffsetReader.logEnds(admin, changelogs, Duration.ofMillis(QUICK_TIMEOUT_MILLIS));
+    var withLeader = new HashSet<>(changelogs);
+    withLeader.removeAll(KafkaTypeConverter.fromKafka(withoutLeader));
+    long start = System.nanoTime();
+    var ends = KafkaOffsetReader.logEnds(admin, withLeader, timeouts.logEnds.get());
+    timeouts.logEnds.endedAfter(Duration.ofNanos(System.nanoTime() - start));
+    return ends;
   }
 
   private ListOffsetsResult listOffsets(
@@ -242,11 +274,14 @@ final class ChangelogAdmin {
 
   private Optional<TopicDescription> describe(String topic) {
     var options =
-        new DescribeTopicsOptions().timeoutMs(TIMEOUT_MILLIS).includeAuthorizedOperations(true);
+        new DescribeTopicsOptions().timeoutMs(timeouts.topics.millis()).includeAuthorizedOperations(true);
+    long start = System.nanoTime();
     try {
-      return Optional.of(
+      var description =
           KafkaOffsetReader.await(
-              admin.describeTopics(List.of(topic), options).topicNameValues().get(topic)));
+              admin.describeTopics(List.of(topic), options).topicNameValues().get(topic));
+      noteLeaders(description);
+      return Optional.of(description);
     } catch (KafkaException failed) {
       if (AuthorizationHints.isTopicAuthorizationFailure(failed)) {
         throw forbidden(topic, failed);
@@ -255,7 +290,16 @@ final class ChangelogAdmin {
         return Optional.empty();
       }
       throw failed;
+    } finally {
+      timeouts.topics.endedAfter(Duration.ofNanos(System.nanoTime() - start));
     }
+  }
+
+  private void noteLeaders(TopicDescription topic) {
+    withoutLeader.removeIf(partition -> partition.topic().equals(topic.name()));
+    topic.partitions().stream()
+        .filter(one -> one.leader() == null || one.leader().isEmpty())
+        .forEach(one -> withoutLeader.add(new TopicPartition(topic.name(), one.partition())));
   }
 
   private String inputOf(String changelog) {

@@ -30,7 +30,6 @@ import org.apache.kafka.common.TopicPartition;
 final class ChangelogFetch {
 
   private static final Duration POLL = Duration.ofMillis(10);
-  private static final Duration MAX_TIME = Duration.ofSeconds(5);
 
   /** How long it continues while a partition waits for it, because each call costs round trips. */
   private static final Duration GRACE = Duration.ofMillis(250);
@@ -72,14 +71,23 @@ final class ChangelogFetch {
         .forEach((partition, range) -> open.get(partition).awaitedRange = range);
     assignPaused();
     long start = System.nanoTime();
-    long limit = MAX_TIME.toNanos();
+    long maxTime = admin.rangeTimeout().get().toNanos();
+    long limit = maxTime;
+    long leaderNanos = 0;
     while (!open.isEmpty() && System.nanoTime() - start < limit) {
+      if (open.values().stream()
+          .anyMatch(read -> read.awaitedRange != null && admin.hasLeader(read.partition))) {
+        leaderNanos = System.nanoTime() - start;
+      }
       poll();
       if (isAwaited || othersWait.getAsBoolean()) {
         limit = Math.min(limit, System.nanoTime() - start + GRACE.toNanos());
       }
     }
-    var stop = limit < MAX_TIME.toNanos() ? Stop.EARLY : timeIsOver();
+    if (limit == maxTime || open.values().stream().allMatch(read -> read.awaitedRange == null)) {
+      admin.rangeTimeout().endedAfter(Duration.ofNanos(leaderNanos));
+    }
+    var stop = limit < maxTime ? Stop.EARLY : timeIsOver();
     List.copyOf(open.values()).forEach(read -> end(read, new Progress(read.position, stop)));
     return results;
   }

@@ -37,6 +37,10 @@ record ClientProperties(
 
   private static final int TOKEN_TIMEOUT_MILLIS = 10_000;
   private static final int MIN_BYTES_PER_MILLISECOND = 500;
+
+  /** It includes opening the connection, so a slow broker has to respond twice within it. */
+  private static final int MIN_ADMIN_REQUEST_MILLIS = 7_000;
+
   private static final String FILE_SCHEME = "file://";
   private static final String ASSIGNORS = "partition.assignment.strategy";
 
@@ -212,7 +216,7 @@ record ClientProperties(
   Duration adminRequestTimeout() {
     int call = millis(worker.timeouts().transactionApi());
     return Duration.ofMillis(
-        loginSpeed.isSlow() ? call : Math.max(call / 3, Math.min(call, 5_000)));
+        loginSpeed.isSlow() ? call : Math.max(call / 3, Math.min(call, MIN_ADMIN_REQUEST_MILLIS)));
   }
 
   private void addCommon(Map<String, Object> properties) {

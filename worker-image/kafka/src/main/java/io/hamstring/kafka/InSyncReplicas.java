@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.recovery.client.KafkaCallException;
 import java.time.Duration;
 import java.util.Collections;
@@ -18,13 +19,17 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** Finds partitions that refuse writes because too few of their replicas are in sync. */
-record InSyncReplicas(Admin admin) {
+record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
 
   /** Short, because a recovery waits for the answer. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(2);
+
+  /** A new client needs five responses. */
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(16);
 
   /** Checks a worker's output topics, each time with a connection of its own. */
   static Supplier<Optional<String>> shortageOfOutputs(ClientProperties properties) {
+    var timeout = new AdaptiveTimeout(FIRST_TIMEOUT, MAX_TIMEOUT);
     return () -> {
       Admin admin;
       try {
@@ -33,7 +38,7 @@ record InSyncReplicas(Admin admin) {
         return Optional.empty();
       }
       try {
-        return new InSyncReplicas(admin)
+        return new InSyncReplicas(admin, timeout)
             .findShortage(properties.worker().stage().outputTopics(reader -> true));
       } finally {
         AdminClients.close(admin);
@@ -43,7 +48,10 @@ record InSyncReplicas(Admin admin) {
 
   /** Describes one such partition; empty if there is none or the brokers do not answer. */
   private Optional<String> findShortage(List<String> topics) {
-    return await(admin.describeTopics(topics).allTopicNames()).stream()
+    long start = System.nanoTime();
+    var described = await(admin.describeTopics(topics).allTopicNames());
+    timeout.endedAfter(Duration.ofNanos(System.nanoTime() - start));
+    return described.stream()
         .flatMap(found -> found.values().stream())
         .flatMap(topic -> shortage(topic).stream())
         .findFirst();
@@ -82,9 +90,9 @@ record InSyncReplicas(Admin admin) {
         .map(entry -> Integer.valueOf(entry.value()));
   }
 
-  private static <T> Optional<T> await(Future<T> answer) {
+  private <T> Optional<T> await(Future<T> answer) {
     try {
-      return Optional.of(answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+      return Optional.of(answer.get(timeout.millis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException | TimeoutException unknown) {
       return Optional.empty();
     } catch (InterruptedException interrupted) {

@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import java.util.function.Supplier;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot;
@@ -36,9 +37,9 @@ final class InputTopicIds {
   }
 
   /** Reads offsets, and remembers the topics in which they are valid. */
-  OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout) {
+  OffsetSnapshot readOffsets(Supplier<OffsetSnapshot> read) {
     long version = metadataVersion.get();
-    var snapshot = reader.read(partitions, timeout);
+    var snapshot = read.get();
     snapshot.topics().forEach((name, topic) -> confirm(name, topic.id(), version));
     return snapshot;
   }

@@ -31,7 +31,8 @@ final class KafkaChangelogReader implements ChangelogReader {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaChangelogReader.class);
 
-  private final Supplier<ChangelogAdmin> newAdmin;
+  private final Function<ChangelogAdmin.Timeouts, ChangelogAdmin> newAdmin;
+  private final ChangelogAdmin.Timeouts timeouts = new ChangelogAdmin.Timeouts();
   private final Supplier<Map<String, Object>> consumerProperties;
   private final CurrentLogEndReader currentLogEnds;
   private final boolean createsTopics;
@@ -55,7 +56,7 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   KafkaChangelogReader(
-      Supplier<ChangelogAdmin> newAdmin,
+      Function<ChangelogAdmin.Timeouts, ChangelogAdmin> newAdmin,
       Supplier<Map<String, Object>> consumerProperties,
       CurrentLogEndReader currentLogEnds,
       boolean createsTopics) {
@@ -159,7 +160,7 @@ final class KafkaChangelogReader implements ChangelogReader {
   private Clients open() {
     ChangelogAdmin admin = null;
     try {
-      admin = newAdmin.get();
+      admin = newAdmin.apply(timeouts);
       var bytes = new ByteArrayDeserializer();
       return new Clients(admin, new KafkaConsumer<>(consumerProperties.get(), bytes, bytes));
     } catch (RuntimeException failure) {

@@ -134,7 +134,7 @@ public class KafkaClientFactory implements ClientFactory {
     if (!warmedUp) {
       warmedUp = true;
       try {
-        consumer.warmUp(WARM_UP_TIMEOUT);
+        consumer.warmUpIfQuick(WARM_UP_TIMEOUT, settings.timeouts().transactionApi());
       } catch (KafkaCallException failed) {
         LOG.debug("the worker joins without a complete warm-up", failed);
       }
@@ -247,9 +247,9 @@ public class KafkaClientFactory implements ClientFactory {
   @Override
   public ChangelogReader changelogReader() {
     return new KafkaChangelogReader(
-        () ->
+        timeouts ->
             new ChangelogAdmin(
-                newAdmin(),
+                newAdmin(), timeouts,
                 settings.stage(),
                 settings.kafka().producerConfig(),
                 authorizationHints().user()),
@@ -394,14 +394,15 @@ public class KafkaClientFactory implements ClientFactory {
     var members = new ArrayList<>(predecessors);
     members.add(incarnation);
     var predecessorCleanup = predecessorCleanup(admin);
+    var stage = settings.stage();
+    var outputs = stage.outputs().stream().map(WorkerSettings.Output::topic).toList();
+    var topicAccess = predecessorCleanup.requestTopics(stage.inputs(), outputs);
     predecessorCleanup.fenceProducers(predecessors);
     predecessorCleanup.removeMembers(settings.stage().group(), members);
     restartCounter.markCleanedUp();
-    var stage = settings.stage();
-    var outputs = stage.outputs().stream().map(WorkerSettings.Output::topic).toList();
     // Without this check, a worker would join, report that it is ready, and fail at its first
     // record.
-    var notWritable = predecessorCleanup.describeTopics(stage.inputs(), outputs).notWritable();
+    var notWritable = topicAccess.get().notWritable();
     if (!notWritable.isEmpty()) {
       throw authorizationHints().topicsNotWritable(notWritable);
     }

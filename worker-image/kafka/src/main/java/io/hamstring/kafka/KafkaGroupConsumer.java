@@ -1,5 +1,7 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.AdaptiveTimeout;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -56,6 +58,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
   private final Consumer<byte[], byte[]> consumer;
   private final MemberOffsetReader memberOffsets;
   private final KafkaOffsetReader offsetReader;
+  private final OffsetSnapshotReader snapshots;
   private final CurrentLogEndReader currentLogEnds;
   private final AuthorizationHints authorizationHints;
   private final Runnable closeMetrics;
@@ -109,6 +112,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     this.consumer = consumer;
     this.memberOffsets = new MemberOffsetReader(consumer);
     this.offsetReader = offsetReader;
+    this.snapshots = new OffsetSnapshotReader(offsetReader);
     this.currentLogEnds = currentLogEnds;
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
@@ -139,14 +143,18 @@ final class KafkaGroupConsumer implements ConsumerClient {
                 .collect(Collectors.toSet()));
   }
 
+  @Override
+  public void keepConnectionsOpen(Duration timeout) {
+    var all = inputPartitions(KafkaOperation.READ_OFFSETS, timeout);
+    var limits = new ReadLimits(AdaptiveTimeout.after(lastReadTime(), timeout), timeout);
+    useConsumerConnections(all, readOffsets(all, limits), timeout);
+  }
+
   /**
    * Sends requests to the group coordinator and all leaders. It does not ask the coordinator for an
    * offset that is unstable, or whose epoch would make the consumer ignore the leader.
    */
-  @Override
-  public void keepConnectionsOpen(Duration timeout) {
-    var all = inputPartitions(KafkaOperation.READ_OFFSETS, timeout);
-    var snapshot = readOffsets(all, timeout);
+  private void useConsumerConnections(Set<Partition> all, OffsetSnapshot snapshot, Duration timeout) {
     var harmless =
         all.stream()
             .filter(one -> snapshot.isComplete(one) && !snapshot.hasEpochAboveLeader(one))
@@ -154,7 +162,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     runKafka(
         KafkaOperation.READ_OFFSETS,
         () -> {
-          memberOffsets.read(harmless, COORDINATOR_TIMEOUT);
+          memberOffsets.readOnce(harmless, COORDINATOR_TIMEOUT);
           consumer.endOffsets(KafkaTypeConverter.toKafka(all), timeout);
         });
   }
@@ -165,9 +173,24 @@ final class KafkaGroupConsumer implements ConsumerClient {
    */
   void warmUp(Duration timeout) {
     ClassPreloader.loadAll();
-    keepConnectionsOpen(timeout);
     var all = inputPartitions(KafkaOperation.READ_OFFSETS, timeout);
-    var ranges = readOffsets(all, timeout).ranges();
+    readLatestRecords(all, readOffsets(all, new ReadLimits(AdaptiveTimeout.MAX, timeout)), timeout);
+  }
+
+  /**
+   * Like {@link #warmUp}, but reads no records if the brokers need longer than {@code limit}. The
+   * admin client then opens its connections while the consumer joins.
+   */
+  void warmUpIfQuick(Duration limit, Duration timeout) {
+    ClassPreloader.loadAll();
+    var all = inputPartitions(KafkaOperation.READ_OFFSETS, limit);
+    callKafka(KafkaOperation.READ_OFFSETS, () -> snapshots.readIfQuick(all, limit, timeout))
+        .ifPresent(snapshot -> readLatestRecords(all, snapshot, limit));
+  }
+
+  private void readLatestRecords(Set<Partition> all, OffsetSnapshot snapshot, Duration timeout) {
+    useConsumerConnections(all, snapshot, timeout);
+    var ranges = snapshot.ranges();
     var read = KafkaTypeConverter.toKafka(ranges.keySet());
     runKafka(KafkaOperation.READ_OFFSETS, () -> consumer.assign(read));
     ranges.forEach(
@@ -333,9 +356,9 @@ final class KafkaGroupConsumer implements ConsumerClient {
   }
 
   @Override
-  public OffsetSnapshot readOffsets(Set<Partition> requested, Duration timeout) {
+  public OffsetSnapshot readOffsets(Set<Partition> requested, ReadLimits limits) {
     try {
-      var snapshot = topicIds.readOffsets(requested, timeout);
+      var snapshot = topicIds.readOffsets(() -> snapshots.read(requested, limits));
       if (listenerAdapter != null) {
         // A poll reads the offsets of each new partition, even if it is revoked before it starts.
         memberOffsets.noteEpochs(requested, snapshot.committed());
@@ -347,6 +370,11 @@ final class KafkaGroupConsumer implements ConsumerClient {
     } catch (RuntimeException failure) {
       throw authorizationHints.toFailedCall(KafkaOperation.READ_OFFSETS, failure);
     }
+  }
+
+  @Override
+  public Duration lastReadTime() {
+    return snapshots.lastReadTime();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import org.apache.kafka.common.KafkaFuture;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
@@ -41,89 +42,6 @@ import org.slf4j.LoggerFactory;
 record KafkaOffsetReader(Admin admin, String group, List<String> topics) implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaOffsetReader.class);
-
-  /**
-   * Sends the requests at once and as few as possible, because a takeover waits for the answers,
-   * and a broker handles the requests of one connection one after another.
-   */
-  OffsetSnapshot read(Set<Partition> partitions, Duration timeout) {
-    int millis = (int) timeout.toMillis();
-    var requested = KafkaTypeConverter.toKafka(partitions);
-    var stable = listGroupOffsets(requested, true, millis);
-    var described =
-        admin
-            .describeTopics(topics, new DescribeTopicsOptions().timeoutMs(millis))
-            .topicNameValues();
-    var starts =
-        listOffsets(requested, OffsetSpec.earliest(), IsolationLevel.READ_COMMITTED, millis);
-    var ends = listOffsets(requested, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED, millis);
-    var highWatermarks =
-        listOffsets(requested, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED, millis);
-    var cluster = admin.describeCluster(new DescribeClusterOptions().timeoutMs(millis)).clusterId();
-
-    var found = new HashMap<String, OffsetSnapshot.Topic>();
-    described.forEach(
-        (name, answer) -> {
-          try {
-            var topic = await(answer);
-            found.put(
-                name,
-                new OffsetSnapshot.Topic(topic.topicId().toString(), topic.partitions().size()));
-          } catch (KafkaException failed) {
-            if (!KafkaErrorClassifier.isMissingOrForbiddenTopic(failed)) {
-              throw failed;
-            }
-          }
-        });
-    // The client leaves out partitions whose offset is part of an open transaction.
-    var unstable = new HashSet<>(partitions);
-    var committed = new HashMap<Partition, CommittedOffset>();
-    boolean isNewPartition = false;
-    for (var entry : await(stable).entrySet()) {
-      var partition = KafkaTypeConverter.fromKafka(entry.getKey());
-      unstable.remove(partition);
-      if (entry.getValue() == null) {
-        isNewPartition = true;
-      } else {
-        committed.put(partition, KafkaTypeConverter.fromKafka(entry.getValue()));
-      }
-    }
-    if (isNewPartition) {
-      // Where it starts can depend on the committed offsets of the others.
-      var all =
-          admin
-              .listConsumerGroupOffsets(
-                  group, new ListConsumerGroupOffsetsOptions().timeoutMs(millis))
-              .partitionsToOffsetAndMetadata();
-      await(all)
-          .forEach(
-              (name, offset) -> {
-                var partition = KafkaTypeConverter.fromKafka(name);
-                boolean isKnown = partitions.contains(partition) && !unstable.contains(partition);
-                if (offset != null && !isKnown) {
-                  committed.put(partition, KafkaTypeConverter.fromKafka(offset));
-                }
-              });
-    }
-    var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
-    var leaderEpochs = new HashMap<Partition, Integer>();
-    for (var partition : partitions) {
-      try {
-        var name = KafkaTypeConverter.toKafka(partition);
-        long start = await(starts.partitionResult(name)).offset();
-        long end = await(ends.partitionResult(name)).offset();
-        var latest = await(highWatermarks.partitionResult(name));
-        ranges.put(partition, new OffsetSnapshot.Range(start, end, Math.max(end, latest.offset())));
-        latest.leaderEpoch().ifPresent(epoch -> leaderEpochs.put(partition, epoch));
-      } catch (KafkaException unanswered) {
-        if (!KafkaErrorClassifier.isTimeout(unanswered)
-            && !KafkaErrorClassifier.isMissingOrForbiddenTopic(unanswered)) {
-          throw unanswered;
-        }
-      }
-    }
-    return new OffsetSnapshot(await(cluster), found, committed, unstable, ranges, leaderEpochs);
-  }
 
   /** Leaves out partitions without a leader. One that does not exist is empty. */
   Map<Partition, OffsetSnapshot.Range> rangesWithLeader(
@@ -194,7 +112,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
     return new TransactionAdmin.GroupOffsets(committed, unstable);
   }
 
-  private Future<Map<TopicPartition, OffsetAndMetadata>> listGroupOffsets(
+  KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> listGroupOffsets(
       Set<TopicPartition> partitions, boolean onlyStable, int millis) {
     return admin
         .listConsumerGroupOffsets(
@@ -222,7 +140,7 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
     return admin.describeConsumerGroups(List.of(group)).describedGroups().get(group);
   }
 
-  private ListOffsetsResult listOffsets(
+  ListOffsetsResult listOffsets(
       Set<TopicPartition> partitions, OffsetSpec offset, IsolationLevel isolation, int millis) {
     var requests = new HashMap<TopicPartition, OffsetSpec>();
     partitions.forEach(partition -> requests.put(partition, offset));

@@ -1,5 +1,7 @@
 package io.hamstring.kafka;
 
+import java.util.HashSet;
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -25,8 +27,13 @@ final class MemberOffsetReader {
 
   private static final Duration MAX_WAIT = Duration.ofMillis(50);
 
-  /** How long the calls for one set of partitions keep other sets from displacing their request. */
-  private static final Duration MAX_TURN = Duration.ofSeconds(1);
+  private static final Duration FIRST_TURN = Duration.ofSeconds(1);
+
+  /** Other partitions can take a turn that has not been used for this long. */
+  private static final Duration IDLE_TURN = Duration.ofMillis(500);
+
+  /** After this time without a call, the caller has given up, or the process was paused. */
+  private static final Duration MAX_GAP = Duration.ofSeconds(2);
 
   private static final long WAKEUP_DELAY_MILLIS = 5;
 
@@ -37,6 +44,16 @@ final class MemberOffsetReader {
   private Set<Partition> pending = Set.of();
 
   private long pendingSince;
+  private long lastCallAt;
+
+  /** How long the calls for one set of partitions keep other sets from displacing their request. */
+  private final AdaptiveTimeout turn = new AdaptiveTimeout(FIRST_TURN);
+
+  /**
+   * The sets whose requests may still be in flight from an earlier turn. The client would continue
+   * such a request, so the next response for the set can be outdated.
+   */
+  private final Set<Set<Partition>> abandoned = new HashSet<>();
 
   MemberOffsetReader(Consumer<byte[], byte[]> consumer) {
     this.consumer = consumer;
@@ -48,25 +65,56 @@ final class MemberOffsetReader {
    */
   Optional<Map<Partition, CommittedOffset>> poll(Set<Partition> partitions) {
     long now = System.nanoTime();
+    if (now - lastCallAt > MAX_GAP.toNanos()) {
+      endTurn();
+    }
     var wait = FIRST_WAIT;
     if (partitions.equals(pending)) {
       wait =
           Duration.ofMillis(
               ThreadLocalRandom.current().nextLong(FIRST_WAIT.toMillis(), MAX_WAIT.toMillis()));
-    } else if (!pending.isEmpty() && now - pendingSince < MAX_TURN.toNanos()) {
+    } else if (!takeTurn(partitions, now)) {
       return Optional.empty();
-    } else {
-      pending = Set.copyOf(partitions);
-      pendingSince = now;
     }
+    lastCallAt = now;
     var response = read(partitions, wait);
-    response.ifPresent(offsets -> endTurn());
+    if (response.isPresent() && abandoned.remove(partitions)) {
+      pendingSince = now;
+      return Optional.empty();
+    }
+    if (response.isPresent()) {
+      turn.endedAfter(Duration.ofNanos(now - pendingSince));
+      pending = Set.of();
+    }
     return response;
   }
 
-  /** Lets the next call ask about any partitions. */
+  private boolean takeTurn(Set<Partition> partitions, long now) {
+    if (!pending.isEmpty()) {
+      if (now - pendingSince < turn.get().toNanos() && now - lastCallAt < IDLE_TURN.toNanos()) {
+        return false;
+      }
+      turn.timedOut();
+      endTurn();
+    }
+    pending = Set.copyOf(partitions);
+    pendingSince = now;
+    return true;
+  }
+
+  /** Lets the next call ask about any partitions, and ignores the response that is awaited. */
   void endTurn() {
+    if (!pending.isEmpty()) {
+      abandoned.add(pending);
+    }
     pending = Set.of();
+  }
+
+  /** Sends one request, whose late response no later call uses. */
+  void readOnce(Set<Partition> partitions, Duration timeout) {
+    if (read(partitions, timeout).isEmpty()) {
+      abandoned.add(Set.copyOf(partitions));
+    }
   }
 
   /**
@@ -74,7 +122,7 @@ final class MemberOffsetReader {
    *
    * @return empty without a response in time, which includes that one of the offsets is unstable
    */
-  Optional<Map<Partition, CommittedOffset>> read(Set<Partition> partitions, Duration timeout) {
+  private Optional<Map<Partition, CommittedOffset>> read(Set<Partition> partitions, Duration timeout) {
     // With the protocol consumer, the client checks the timeout only after its next network event.
     var returned = new CompletableFuture<Void>();
     returned

@@ -1,5 +1,8 @@
 package io.hamstring.kafka;
 
+import org.apache.kafka.common.KafkaFuture;
+import java.util.Map;
+import java.util.function.Supplier;
 import io.hamstring.contract.names.Incarnation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,17 +63,26 @@ record PredecessorCleanup(Admin admin, Duration timeout) {
 
   /** Describes input and output topics. Topics that do not exist are left out. */
   TopicAccess describeTopics(List<String> inputs, List<String> outputs) {
+    return requestTopics(inputs, outputs).get();
+  }
+
+  /** Like {@link #describeTopics}, but only the returned supplier waits for the response. */
+  Supplier<TopicAccess> requestTopics(List<String> inputs, List<String> outputs) {
     var options =
         new DescribeTopicsOptions()
             .timeoutMs((int) timeout.toMillis())
             .includeAuthorizedOperations(!outputs.isEmpty());
     var topics = new TreeSet<>(inputs);
     topics.addAll(outputs);
+    var described = admin.describeTopics(topics, options).topicNameValues();
+    return () -> accessTo(described, inputs, outputs);
+  }
+
+  private TopicAccess accessTo(
+      Map<String, KafkaFuture<TopicDescription>> described, List<String> inputs, List<String> outputs) {
     var found = new TreeSet<String>();
     var notWritable = new TreeSet<String>();
-    admin
-        .describeTopics(topics, options)
-        .topicNameValues()
+    described
         .forEach(
             (topic, answer) -> {
               try {

@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import java.util.Optional;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
@@ -107,10 +108,28 @@ final class RoutedTopics {
     config.put("retry.backoff.ms", 100);
     config.put("max.block.ms", CREATION_TIMEOUT_MILLIS);
     try (var producer = new KafkaProducer<byte[], byte[]>(config)) {
-      producer.partitionsFor(topic);
+      var failure = lookUp(producer, topic);
+      if (failure.filter(KafkaErrorClassifier::isTimeout).isPresent()) {
+        // Slow brokers have not responded yet, and the client's request continues.
+        long deadline = System.nanoTime() + properties.worker().timeouts().transactionApi().toNanos();
+        while (failure.isPresent() && System.nanoTime() - deadline < 0) {
+          failure = lookUp(producer, topic);
+        }
+      }
+      return failure
+          .filter(one -> KafkaErrorClassifier.kind(KafkaOperation.SEND, one) == FailureKind.TOPIC_MISSING)
+          .isPresent();
+    } catch (KafkaException noClient) {
       return false;
+    }
+  }
+
+  private static Optional<KafkaException> lookUp(KafkaProducer<?, ?> producer, String topic) {
+    try {
+      producer.partitionsFor(topic);
+      return Optional.empty();
     } catch (KafkaException failure) {
-      return KafkaErrorClassifier.kind(KafkaOperation.SEND, failure) == FailureKind.TOPIC_MISSING;
+      return Optional.of(failure);
     }
   }
 }

@@ -45,7 +45,7 @@ class ArchitectureTest {
                   belongTo(
                       KafkaClientFactory.class,
                       AdminClients.class,
-                      KafkaOffsetReader.class,
+                      KafkaOffsetReader.class, OffsetSnapshotReader.class, InputTopicDescriber.class,
                       KafkaTransactionAdmin.class,
                       BrokerReleases.class,
                       BrokerConnection.class,

@@ -294,7 +294,7 @@ class ChangelogTest {
     var servers = Map.<String, Object>of("bootstrap.servers", kafka.broker().bootstrapServers());
     var reader =
         new KafkaChangelogReader(
-            () -> new ChangelogAdmin(Admin.create(servers), null, Map.of(), "test"),
+            timeouts -> new ChangelogAdmin(Admin.create(servers), timeouts, null, Map.of(), "test"),
             () -> servers,
             new CurrentLogEndReader(() -> servers),
             false);

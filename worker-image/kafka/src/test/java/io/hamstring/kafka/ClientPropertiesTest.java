@@ -56,8 +56,8 @@ class ClientPropertiesTest {
               assertThat(client).containsEntry("socket.connection.setup.timeout.max.ms", 3_000L);
             });
     assertThat(properties.admin())
-        .containsEntry(REQUEST, 5_000)
-        .containsEntry("default.api.timeout.ms", 15_000);
+        .containsEntry(REQUEST, 7_000)
+        .containsEntry("default.api.timeout.ms", 17_000);
   }
 
   @Test

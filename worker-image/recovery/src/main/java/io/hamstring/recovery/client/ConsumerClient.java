@@ -86,7 +86,13 @@ public interface ConsumerClient {
    *
    * @throws KafkaCallException if the brokers do not answer
    */
-  OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout);
+  OffsetSnapshot readOffsets(Set<Partition> partitions, ReadLimits limits);
+
+  /**
+   * How long the latest {@link #readOffsets} took to succeed or fail, without the wait for slow
+   * leaders. The timeout of the next read depends on it. Safe to call from any thread.
+   */
+  Duration lastReadTime();
 
   /**
    * Asks the coordinator that admitted this member for committed offsets. It waits for less than 60

@@ -3,6 +3,8 @@ package io.hamstring.recovery.commit;
 import static io.hamstring.recovery.client.TransactionAdmin.GROUP_OFFSETS;
 import static io.hamstring.recovery.client.TransactionAdmin.UNACKNOWLEDGED;
 
+import java.util.function.Consumer;
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ReportPhrase;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -38,6 +40,9 @@ final class TransactionMarkers {
   /** The timeout for routine checks, which must not delay the next transaction for long. */
   private static final Duration QUICK_CHECK = Duration.ofSeconds(1);
 
+  /** The limit up to which slow brokers get more time for such a check. */
+  private static final Duration SLOW_CHECK = Duration.ofSeconds(16);
+
   /** The time between two calls of {@link #checkCommits}. */
   static final Duration ROUND = Duration.ofSeconds(5);
 
@@ -48,6 +53,9 @@ final class TransactionMarkers {
   private static final int ROUNDS_FOR_MARKERS = 2;
 
   private static final int ROUNDS_BETWEEN_LEADERS = 12;
+
+  private final AdaptiveTimeout leadersTimeout = new AdaptiveTimeout(QUICK_CHECK, SLOW_CHECK);
+  private final AdaptiveTimeout markersTimeout = new AdaptiveTimeout(QUICK_CHECK, SLOW_CHECK);
 
   private TransactionAdmin admin;
 
@@ -176,14 +184,27 @@ final class TransactionMarkers {
     if (round % ROUNDS_BETWEEN_LEADERS == 0
         || notedTopics == null
         || !notedTopics.containsAll(history.topics())) {
-      noteLeaders(QUICK_CHECK);
+      within(leadersTimeout, this::noteLeaders);
+    }
+  }
+
+  private static void within(AdaptiveTimeout timeout, Consumer<Duration> check) {
+    try {
+      check.accept(timeout.get());
+      timeout.answered();
+    } catch (KafkaCallException failed) {
+      timeout.timedOut();
+      throw failed;
     }
   }
 
   private boolean lacksMarker(Set<Partition> quiet) {
     var ofTopics = new TreeSet<>(quiet);
     boolean hasGroup = ofTopics.remove(GROUP_OFFSETS);
-    var evidence = evidence(ranges(ofTopics, QUICK_CHECK), hasGroup, QUICK_CHECK);
+    var evidence = new TreeMap<Partition, TransactionEvidence>();
+    if (!quiet.isEmpty()) {
+      within(markersTimeout, limit -> evidence.putAll(evidence(ranges(ofTopics, limit), hasGroup, limit)));
+    }
     forgetEnded(evidence);
     return evidence.values().stream().anyMatch(seen -> seen.commits() == State.OPEN);
   }

@@ -1,5 +1,7 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.recovery.client.ReadLimits;
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.LogEnd;
@@ -19,7 +21,10 @@ import java.util.function.Supplier;
  */
 final class LogEndLookup implements Supplier<Map<Partition, Long>> {
 
-  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
+
+  /** A slow leader needs a connection and three responses. A missing one is not waited for. */
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(20);
 
   private final ConsumerClient consumer;
   private final Set<Partition> assigned;
@@ -69,7 +74,8 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
   private Map<Partition, LogEnd> read() {
     OffsetSnapshot snapshot;
     try {
-      snapshot = consumer.readOffsets(assigned, LEADER_TIMEOUT);
+      var timeout = AdaptiveTimeout.after(consumer.lastReadTime(), MIN_TIMEOUT);
+ snapshot = consumer.readOffsets(assigned, new ReadLimits(timeout, LEADER_WAIT));
     } catch (KafkaCallException unanswered) {
       return Map.of();
     }

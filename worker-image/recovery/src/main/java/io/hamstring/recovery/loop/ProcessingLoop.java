@@ -307,6 +307,10 @@ public final class ProcessingLoop implements Runnable {
         && parts.executor.hasMoreWork()) {
       return Duration.ZERO;
     }
+    if (isStable && parts.startOffsets.awaitsCoordinator()) {
+      // The loop waits for the confirmation instead, which is lost if it arrives during a poll.
+      return Duration.ZERO;
+    }
     long now = context.nanos();
     boolean busy =
         !parts.executor.isIdle()

@@ -53,6 +53,15 @@ final class OffsetConfirmation {
     return response.isPresent();
   }
 
+  /** Forgets the responses, because they may be outdated. */
+  void clear() {
+    responses.clear();
+  }
+
+  boolean hasResponse(PartitionState state) {
+    return responses.containsKey(state);
+  }
+
   /**
    * Whether the snapshot and the coordinator agree on the offset, leader epoch and metadata, or
    * both have no offset.

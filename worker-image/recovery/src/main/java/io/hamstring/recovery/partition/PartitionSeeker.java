@@ -1,5 +1,6 @@
 package io.hamstring.recovery.partition;
 
+import java.util.Objects;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
@@ -91,6 +92,10 @@ final class PartitionSeeker {
     ignoredLeaders.clear();
   }
 
+  void forgetConfirmations() {
+    confirmation.clear();
+  }
+
   /**
    * Whether the consumer ignores a leader and must be replaced. False while a new consumer would
    * read the same high epoch from the committed offset.
@@ -105,13 +110,14 @@ final class PartitionSeeker {
     firstTopicIds.putIfAbsent(name, id);
   }
 
-  void positionLost(ConsumerClient consumer, PartitionState state, long offset) {
+  /** Returns whether this loss is new, so that no earlier request says anything about it. */
+  boolean positionLost(ConsumerClient consumer, PartitionState state, long offset) {
     if (foreignEpochs.remove(state) && offset < state.position().offset()) {
       // After the seek, the consumer reports the truncation again if it is real.
       consumer.seek(state.partition, state.position());
-    } else {
-      outOfRange.put(state, offset);
+      return false;
     }
+    return !Objects.equals(outOfRange.put(state, offset), offset);
   }
 
   void forgetLostPosition(PartitionState state) {
@@ -146,12 +152,11 @@ final class PartitionSeeker {
   /**
    * Starts the new partitions whose offsets the member's coordinator confirms.
    *
-   * @param isOverdue whether to park and report partitions that still have no response. Until they
-   *     are parked, the requests of a classic consumer's polls can displace this one
+   * @param mustPark whether to park the partitions that still have no response
    * @return the descriptions of lost records; empty if the coordinator has not responded
    */
   Optional<List<String>> startConfirmed(
-      ConsumerClient consumer, Response response, boolean isOverdue) {
+      ConsumerClient consumer, Response response, boolean mustPark) {
     var snapshot = response.snapshot();
     var starting =
         partitions.all().stream()
@@ -161,9 +166,12 @@ final class PartitionSeeker {
     var losses = new ArrayList<String>();
     for (var state : starting) {
       if (!confirmation.isConfirmed(state, snapshot)) {
-        if (hasResponse || isOverdue) {
+        if (confirmation.hasResponse(state)) {
           park(consumer, state);
-          state.waitForConfirmation(context.now());
+          state.waitForMatchingOffsets(context.now());
+        } else if (mustPark) {
+          park(consumer, state);
+          state.waitForConfirmation();
         }
       } else if (hasResponse) {
         locate(consumer, state, response)
@@ -172,6 +180,18 @@ final class PartitionSeeker {
       }
     }
     return hasResponse ? Optional.of(losses) : Optional.empty();
+  }
+
+  /**
+   * Whether the consumer's polls may request other offsets than the confirmation does. A classic
+   * consumer keeps only one such request, so they displace each other until the partitions are
+   * parked.
+   */
+  boolean competesWithPolls(OffsetSnapshot snapshot) {
+    return partitions.all().stream()
+        .filter(PartitionState::isNew)
+        .map(state -> state.partition)
+        .anyMatch(one -> !snapshot.isComplete(one) || !snapshot.committed().containsKey(one));
   }
 
   private Optional<String> report(Partition partition, PositionChange change) {

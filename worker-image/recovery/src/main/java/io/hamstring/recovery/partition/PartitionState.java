@@ -50,6 +50,9 @@ public final class PartitionState {
 
   private boolean paused;
 
+  /** The request that delays the start, or null. Unlike other waits, it does not stop fetches. */
+  private PartitionWait unansweredRequest;
+
   /** Whether the position has moved back, and is not committed yet. */
   private boolean isTruncated;
 
@@ -186,6 +189,7 @@ public final class PartitionState {
   }
 
   private void located() {
+    unansweredRequest = null;
     endWaitForOffset();
     lifecycle.advanceTo(PartitionPhase.RESTORING);
   }
@@ -271,7 +275,7 @@ public final class PartitionState {
 
   /** The reason to report, or null. */
   PartitionWait waiting() {
-    var reason = lifecycle.reason();
+    var reason = lifecycle.reason() == null ? unansweredRequest : lifecycle.reason();
     return reason == null ? fetchRetry.waiting() : reason;
   }
 
@@ -284,11 +288,21 @@ public final class PartitionState {
     waitFor(WaitSource.OFFSET, new PartitionWait(reason, -1, null, now));
   }
 
-  void waitForConfirmation(Instant now) {
+  /** Stops fetches until the start is confirmed. Only a long wait is reported. */
+  void waitForConfirmation() {
+    lifecycle.waitFor(WaitSource.OFFSET, null);
+  }
+
+  void waitForMatchingOffsets(Instant now) {
     var detail =
-        "the group coordinator has not confirmed the committed offset of %s, which may come from a former coordinator. If this persists, check that all brokers can reach the controller"
+        "the group coordinator has not confirmed the committed offset of %s: two responses differ, and one may come from a former coordinator. If this persists, check that all brokers can reach the controller"
             .formatted(partition);
     waitFor(WaitSource.OFFSET, new PartitionWait(WaitReason.LEADER, -1, detail, now));
+  }
+
+  /** Reports the request that delays the start; null if there is none. */
+  void setUnansweredRequest(PartitionWait request) {
+    unansweredRequest = request;
   }
 
   void waitForVerification(LogEnd suspect, Instant now) {

@@ -1,5 +1,7 @@
 package io.hamstring.recovery.partition;
 
+import io.hamstring.recovery.client.ReadLimits;
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -24,23 +26,29 @@ import java.util.TreeSet;
  *
  * <p>The requests run on another thread, so that the other partitions continue. The consumer would
  * request all offsets together, so one open transaction would block all partitions. It only
- * confirms those that are stable.
+ * confirms those that are stable. A response counts as of when its request was sent, so it is
+ * ignored after an assignment, a long pause or a newly lost position.
  */
 public final class StartOffsetResolver {
 
-  private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
+
+  /** How long a partition whose leader does not respond delays the others. */
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(1);
 
   /** Short at first, because the open transaction of a dead worker usually ends at once. */
   private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(50);
 
   private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(500);
 
-  /** After this time without a confirmation, the partitions are reported as waiting. */
-  private static final Duration ORDINARY_CONFIRMATION = Duration.ofMillis(200);
+  /** Brokers that need longer than this are slow, so it is worth parking partitions for them. */
+  private static final Duration QUICK_RESPONSE = Duration.ofMillis(200);
 
-  /** After this time, the offsets are read again, because one of them may be unstable. */
-  private static final Duration MAX_CONFIRMATION = Duration.ofSeconds(1);
+  /**
+   * After this time without a confirmation, or longer with slow brokers, the offsets are also read
+   * again, because one of them may be unstable.
+   */
+  private static final Duration ORDINARY_CONFIRMATION = Duration.ofSeconds(1);
 
   /**
    * How often the topic IDs are compared, because a topic can be recreated at any time. Idle
@@ -66,13 +74,17 @@ public final class StartOffsetResolver {
   /** The latest answer while the member's coordinator is asked about it; otherwise null. */
   private Response unconfirmed;
 
+  private final UnansweredRequest unanswered;
+
+  /** Requests from before this time say nothing about the present partitions and positions. */
+  private volatile long validFrom;
+
   private long answeredAt;
   private boolean isWaitingForAnswer;
   private boolean mustCheckTopics;
   private long nextRequestAt;
   private long nextTopicCheckAt;
   private long lastUsedAt;
-  private Duration timeout = FIRST_TIMEOUT;
   private Duration retryDelay = FIRST_RETRY_DELAY;
 
   public StartOffsetResolver(
@@ -87,6 +99,8 @@ public final class StartOffsetResolver {
     this.consumerHolder = consumerHolder;
     this.seeker =
         new PartitionSeeker(settings.kafka().offsetReset(), context, partitions, recoveryTracker);
+    this.unanswered = new UnansweredRequest(context, partitions);
+    this.validFrom = context.nanos();
     this.nextRequestAt = context.nanos();
     this.nextTopicCheckAt = context.nanos();
     this.lastUsedAt = context.nanos();
@@ -100,6 +114,11 @@ public final class StartOffsetResolver {
   public boolean isPending() {
     return seeker.awaitsPositions()
         || partitions.all().stream().anyMatch(state -> state.admission.hasUncheckedRecords());
+  }
+
+  /** Whether each call of {@link #requestIfNeeded} briefly waits for the coordinator. */
+  public boolean awaitsCoordinator() {
+    return unconfirmed != null;
   }
 
   /** Whether nothing may be processed before the topic IDs were compared. */
@@ -119,11 +138,24 @@ public final class StartOffsetResolver {
   }
 
   private void cancelRequest() {
-    requestNumber++;
+    ignoreEarlierRequests();
     unconfirmed = null;
-    isWaitingForAnswer = false;
+    unanswered.clear();
     nextRequestAt = context.nanos();
     retryDelay = FIRST_RETRY_DELAY;
+  }
+
+  private void ignoreEarlierRequests() {
+    requestNumber++;
+    isWaitingForAnswer = false;
+    validFrom = context.nanos();
+  }
+
+  private void positionLost(ConsumerClient consumer, PartitionState state, long offset) {
+    if (seeker.positionLost(consumer, state, offset)) {
+      ignoreEarlierRequests();
+      unconfirmed = state.isNew() ? null : unconfirmed;
+    }
   }
 
   /**
@@ -137,7 +169,7 @@ public final class StartOffsetResolver {
             (partition, offset) ->
                 partitions
                     .find(partition)
-                    .ifPresent(state -> seeker.positionLost(consumer, state, offset)));
+                    .ifPresent(state -> positionLost(consumer, state, offset)));
     if (!partitions.settings.isBlocking()) {
       return;
     }
@@ -161,39 +193,60 @@ public final class StartOffsetResolver {
 
   /** Asks the brokers if partitions wait for their position, or if a topic check is due. */
   public void requestIfNeeded(ConsumerClient consumerClient, long now) {
-    boolean hasPartitions = !partitions.all().isEmpty();
-    if (now - lastUsedAt > LONG_PAUSE.toNanos() && hasPartitions) {
+    noteLongPause(now);
+    unanswered.report();
+    if (unconfirmed != null) {
+      consumerHolder.useConsumer(this::confirm);
+      if (unconfirmed == null || !isConfirmationOverdue(consumerClient)) {
+        return;
+      }
+    }
+    boolean isNeeded = mustCheckTopics || isPending() || now - nextTopicCheckAt >= 0;
+    if (!isWaitingForAnswer && isNeeded && !partitions.all().isEmpty() && now - nextRequestAt >= 0) {
+      request(consumerClient);
+    }
+  }
+
+  private void noteLongPause(long now) {
+    if (now - lastUsedAt > LONG_PAUSE.toNanos() && !partitions.all().isEmpty()) {
       cancelRequest();
+      seeker.forgetConfirmations();
       mustCheckTopics = true;
     }
     lastUsedAt = now;
-    if (unconfirmed != null) {
-      consumerHolder.useConsumer(this::confirm);
-      return;
-    }
-    boolean isNeeded = mustCheckTopics || isPending() || now - nextTopicCheckAt >= 0;
-    if (isWaitingForAnswer || !isNeeded || !hasPartitions || now - nextRequestAt < 0) {
-      return;
-    }
+  }
+
+  private void request(ConsumerClient consumerClient) {
     isWaitingForAnswer = true;
+    if (unconfirmed == null) {
+      unanswered.awaitOffsets();
+    }
     long number = ++requestNumber;
     var requested = partitions.partitions();
-    var limit = timeout;
     var fetchedUpTo = new HashMap<PartitionState, Position>();
     partitions.all().forEach(state -> fetchedUpTo.put(state, state.position()));
     var suspects = seeker.suspects();
     context.request(
         () ->
             new Response(
-                consumerClient.readOffsets(requested, limit),
+                consumerClient.readOffsets(requested, limits(consumerClient)),
                 suspects.isEmpty() ? Map.of() : consumerClient.verifiedLogEnds(suspects)),
         (response, failure) ->
             consumerHolder.useConsumer(
                 consumer -> {
+                  noteLongPause(context.nanos());
                   if (number == requestNumber) {
                     offsetsRead(consumer, response, failure, fetchedUpTo);
                   }
                 }));
+  }
+
+  /** Called on the thread for requests, when the previous read has ended. */
+  private ReadLimits limits(ConsumerClient consumer) {
+    return new ReadLimits(
+        AdaptiveTimeout.after(consumer.lastReadTime(), MIN_TIMEOUT),
+        LEADER_WAIT,
+        Duration.ofNanos(context.nanos() - validFrom));
   }
 
   private void offsetsRead(
@@ -202,18 +255,15 @@ public final class StartOffsetResolver {
       KafkaCallException failure,
       Map<PartitionState, Position> fetchedUpTo) {
     isWaitingForAnswer = false;
-    answeredAt = context.nanos();
-    nextRequestAt = answeredAt + retryDelay.toNanos();
+    nextRequestAt = context.nanos() + retryDelay.toNanos();
     retryDelay = longer(retryDelay, MAX_RETRY_DELAY);
     if (failure != null) {
       if (failure.kind() != FailureKind.TRANSPORT_LOST) {
         throw failure;
       }
-      // The brokers may need longer than the timeout.
-      timeout = longer(timeout, MAX_TIMEOUT);
       return;
     }
-    timeout = FIRST_TIMEOUT;
+    answeredAt = context.nanos();
     mustCheckTopics = false;
     var snapshot = response.snapshot();
     checkTopicIds(snapshot);
@@ -224,14 +274,24 @@ public final class StartOffsetResolver {
     confirm(consumer);
   }
 
+  /**
+   * Keeps asking until the coordinator responds, also while the offsets are read again, because a
+   * response between two calls can be lost.
+   */
   private void confirm(ConsumerClient consumer) {
     var response = unconfirmed;
     unconfirmed = null;
-    long waited = context.nanos() - answeredAt;
-    var losses =
-        seeker.startConfirmed(consumer, response, waited > ORDINARY_CONFIRMATION.toNanos());
-    if (losses.isEmpty() && waited < MAX_CONFIRMATION.toNanos()) {
+    boolean isSlow =
+        context.nanos() - answeredAt + consumer.lastReadTime().toNanos() > QUICK_RESPONSE.toNanos();
+    // Parking drops the fetched records, which costs further round trips.
+    boolean mustPark =
+        isConfirmationOverdue(consumer) || (isSlow && seeker.competesWithPolls(response.snapshot()));
+    var losses = seeker.startConfirmed(consumer, response, mustPark);
+    if (losses.isEmpty()) {
       unconfirmed = response;
+      unanswered.awaitConfirmation();
+    } else {
+      unanswered.clear();
     }
     if (!seeker.awaitsPositions()) {
       // The delay is for partitions without an answer, not for the next comparison.
@@ -239,6 +299,11 @@ public final class StartOffsetResolver {
       nextRequestAt = context.nanos();
     }
     losses.ifPresent(this::reportLosses);
+  }
+
+  private boolean isConfirmationOverdue(ConsumerClient consumer) {
+    long waited = context.nanos() - answeredAt;
+    return waited > Math.max(ORDINARY_CONFIRMATION.toNanos(), consumer.lastReadTime().toNanos());
   }
 
   private void reportLosses(List<String> lostOffsets) {

@@ -1,5 +1,7 @@
 package io.hamstring.recovery.state;
 
+import io.hamstring.recovery.client.ReadLimits;
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -20,10 +22,11 @@ import java.util.Set;
  */
 final class OffsetCheck {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
 
   private final PartitionState partition;
   private final LoopContext context;
+  private final AdaptiveTimeout confirmationTimeout = new AdaptiveTimeout(MIN_TIMEOUT);
 
   /** The expected tail of the changelog that appears truncated; null while no check is pending. */
   private ChangelogTail truncated;
@@ -31,6 +34,7 @@ final class OffsetCheck {
   /** The store's committed offset when the check was requested. */
   private Position own;
 
+  private long requestNumber;
   private boolean isDue;
   private OffsetSnapshot answer;
   private long answeredAt;
@@ -45,6 +49,11 @@ final class OffsetCheck {
    * truncation again.
    */
   void request() {
+    if (truncated != null) {
+      // Starting over would discard the responses of slow brokers.
+      return;
+    }
+    requestNumber++;
     truncated = partition.checkpoint.tail().orElse(null);
     own = partition.offset.committed();
     isDue = true;
@@ -75,12 +84,20 @@ final class OffsetCheck {
 
   private void ask(ConsumerClient consumer) {
     isDue = false;
+    long number = requestNumber;
+    var limits =
+        new ReadLimits(AdaptiveTimeout.after(consumer.lastReadTime(), MIN_TIMEOUT), Duration.ZERO);
     context.request(
-        () -> consumer.readOffsets(Set.of(partition.partition), TIMEOUT),
+        () -> consumer.readOffsets(Set.of(partition.partition), limits),
         (snapshot, failure) -> {
+          if (number != requestNumber) {
+            return;
+          }
           if (failure == null && !snapshot.unstable().contains(partition.partition)) {
             answer = snapshot;
             answeredAt = context.nanos();
+          } else {
+            truncated = null;
           }
         });
   }
@@ -94,7 +111,10 @@ final class OffsetCheck {
     var response = consumer.committedOffsets(Set.of(partition.partition));
     if (response.isPresent() && Objects.equals(inKafka, response.get().get(partition.partition))) {
       found(inKafka);
-    } else if (response.isPresent() || context.nanos() - answeredAt > TIMEOUT.toNanos()) {
+    } else if (response.isPresent()) {
+      truncated = null;
+    } else if (context.nanos() - answeredAt > confirmationTimeout.get().toNanos()) {
+      confirmationTimeout.timedOut();
       truncated = null;
     }
   }

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.conformance;
 
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.recovery.client.ClientFactory;
@@ -176,7 +177,7 @@ public final class TestGroupMember implements RebalanceListener, AutoCloseable {
 
   /** What the brokers say about the assigned partitions. */
   public OffsetSnapshot readOffsets() {
-    return consumer.readOffsets(assigned, MAX_WAIT);
+    return consumer.readOffsets(assigned, new ReadLimits(MAX_WAIT, MAX_WAIT));
   }
 
   /** The values of the fetched records. */

@@ -1,5 +1,7 @@
 package io.hamstring.recovery.loop;
 
+import java.util.EnumMap;
+import java.util.Map;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
@@ -89,11 +91,13 @@ final class SimulatedWorker implements LoopContext {
   private final ArrayDeque<Runnable> events = new ArrayDeque<>();
   private final ArrayDeque<Runnable> transactions = new ArrayDeque<>();
   private final List<Runnable> batches = new ArrayList<>();
-  private final ArrayDeque<Runnable> requests = new ArrayDeque<>();
-  private final ArrayDeque<Runnable> hangingRestores = new ArrayDeque<>();
+  private final ArrayDeque<ClientTask> requests = new ArrayDeque<>();
+  private final Map<ClientThread, Long> busyUntil = new EnumMap<>(ClientThread.class);
+  private final ArrayDeque<ClientTask> hangingRestores = new ArrayDeque<>();
   private final ArrayDeque<Runnable> slowBatches = new ArrayDeque<>();
   private final List<Runnable> lookups = new ArrayList<>();
   private final List<TimedCall> timedCalls = new ArrayList<>();
+  private final List<LateEvent> lateEvents = new ArrayList<>();
   private final int maxCalls;
   private boolean holdsBack = true;
   private boolean currentBatchIsSlow;
@@ -104,6 +108,18 @@ final class SimulatedWorker implements LoopContext {
 
   /** A call whose code has run, and that seems to run until a later time. */
   private record TimedCall(long endsAt, Runnable returns, Runnable event) {}
+
+  /** The threads that wait for brokers. Each runs one task at a time. */
+  private enum ClientThread {
+    REQUESTS,
+    RESTORES,
+    PRODUCER
+  }
+
+  /** The result of a task that has waited for slow responses. */
+  private record LateEvent(long dueAt, Runnable event) {}
+
+  private record ClientTask(ClientThread thread, Runnable work) {}
 
   /** Thrown by a batch that crashes the process. */
   static final class ProcessCrash extends Error {
@@ -132,6 +148,9 @@ final class SimulatedWorker implements LoopContext {
       return;
     }
     endTimedCalls();
+    // A step can interrupt a task of this worker.
+    var interruptedTask = client.taskTime;
+    client.taskTime = Duration.ZERO;
     switch (kafka.random().nextInt(4)) {
       case 0, 1 -> runLoopOnce();
       case 2 -> transact();
@@ -141,6 +160,7 @@ final class SimulatedWorker implements LoopContext {
         }
       }
     }
+    client.taskTime = interruptedTask;
   }
 
   void runLoopOnce() {
@@ -186,12 +206,12 @@ final class SimulatedWorker implements LoopContext {
   }
 
   private boolean transact() {
-    if (inTransaction || commitsHang || transactions.isEmpty()) {
+    if (inTransaction || commitsHang || transactions.isEmpty() || isBusy(ClientThread.PRODUCER)) {
       return false;
     }
     inTransaction = true;
     try {
-      transactions.pollFirst().run();
+      run(new ClientTask(ClientThread.PRODUCER, transactions.pollFirst()));
     } finally {
       inTransaction = false;
     }
@@ -199,11 +219,26 @@ final class SimulatedWorker implements LoopContext {
   }
 
   private boolean sendRequest() {
-    if (requests.isEmpty()) {
-      return false;
+    var next = requests.stream().filter(task -> !isBusy(task.thread)).findFirst();
+    next.ifPresent(
+        task -> {
+          requests.remove(task);
+          run(task);
+        });
+    return next.isPresent();
+  }
+
+  private boolean isBusy(ClientThread thread) {
+    return busyUntil.getOrDefault(thread, Long.MIN_VALUE) > kafka.now();
+  }
+
+  private void run(ClientTask task) {
+    try {
+      task.work.run();
+      busyUntil.put(task.thread, kafka.now() + client.taskTime.toNanos());
+    } finally {
+      client.taskTime = Duration.ZERO;
     }
-    requests.pollFirst().run();
-    return true;
   }
 
   private boolean process() {
@@ -284,6 +319,8 @@ final class SimulatedWorker implements LoopContext {
   }
 
   private void endTimedCalls() {
+    lateEvents.stream().filter(late -> late.dueAt <= kafka.now()).map(LateEvent::event).forEach(events::addLast);
+    lateEvents.removeIf(late -> late.dueAt <= kafka.now());
     for (var calls = timedCalls.iterator(); calls.hasNext(); ) {
       var call = calls.next();
       if (call.endsAt() <= kafka.now()) {
@@ -323,12 +360,12 @@ final class SimulatedWorker implements LoopContext {
 
   @Override
   public void submitRequest(Runnable request) {
-    requests.addLast(request);
+    requests.addLast(new ClientTask(ClientThread.REQUESTS, request));
   }
 
   @Override
   public void submitRestore(Runnable restore) {
-    (restoresHang ? hangingRestores : requests).addLast(restore);
+    (restoresHang ? hangingRestores : requests).addLast(new ClientTask(ClientThread.RESTORES, restore));
   }
 
   /** Ends {@link #restoresHang}. */
@@ -345,6 +382,10 @@ final class SimulatedWorker implements LoopContext {
 
   @Override
   public void post(Runnable event) {
+    if (!client.taskTime.isZero()) {
+      lateEvents.add(new LateEvent(kafka.now() + client.taskTime.toNanos(), event));
+      return;
+    }
     if (currentCallTakes == null) {
       (currentBatchIsSlow ? slowBatches : events).addLast(event);
     } else {

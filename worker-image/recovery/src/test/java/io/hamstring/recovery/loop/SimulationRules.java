@@ -1,5 +1,6 @@
 package io.hamstring.recovery.loop;
 
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
@@ -124,8 +125,13 @@ final class SimulationRules {
       case DEAD_LETTER_TOPIC, UNSTABLE_OFFSET -> true;
       case LEADER ->
           awaitsCoordinator(wait)
+              || (wait.detail() == null ? hasSlowLeaders() : wait.detail().contains("not answered"))
               || (wait.offset() >= 0 && wait.offset() < simulation.kafka.committed(partition));
     };
+  }
+
+  private boolean hasSlowLeaders() {
+    return !simulation.kafka.responseTimes.of(Request.LEADER_OFFSETS).isZero();
   }
 
   static boolean awaitsCoordinator(PartitionWait wait) {

@@ -35,7 +35,7 @@ import java.util.function.Function;
 /**
  * Simulates all situations together: a {@link Workload} with slow calls, outages and bad records,
  * on workers that are killed, frozen, stopped, put on trial and rewound, and with logs that go
- * back. Then the faults end. It checks the {@link SimulationRules} after each step. The run depends
+ * back and brokers that respond slowly. Then the faults end. It checks the {@link SimulationRules} after each step. The run depends
  * only on protocol and seed.
  */
 public final class StageSimulation implements SimulatedStage.Programs {
@@ -51,6 +51,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
   private static final int PARTITIONS = 4;
   private static final int STEPS_WITH_FAULTS = 4_000;
   private static final int MAX_STEPS_TO_REST = 200_000;
+
+  /** Slow brokers leave fewer records for the faults to hit, so most runs have quick ones. */
+  private static final int SEEDS_PER_SLOW_RUN = 5;
 
   final SimulatedKafka kafka;
   final Traits traits;
@@ -143,6 +146,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
     kafka.staleCoordinator.membersGetResponse = () -> coordination.nextInt(10) > 0;
     if (coordination.nextInt(4) == 0) {
       kafka.staleCoordinator.isolate();
+    }
+    if (seed % SEEDS_PER_SLOW_RUN == SEEDS_PER_SLOW_RUN - 1) {
+      kafka.responseTimes.draw(new Random(new SplittableRandom(seed).split().nextLong()));
     }
     kafka.loseAbortMarkers(8, new Random(seed));
     kafka.maxFetchRecords(traits.growsBatches() ? 400 : traits.hasBacklog() ? 100 : 20);

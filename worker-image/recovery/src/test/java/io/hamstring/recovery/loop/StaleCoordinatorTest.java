@@ -133,7 +133,7 @@ class StaleCoordinatorTest extends StateScenario {
     start(CopyProcessor.everything());
     coordinator().membersGetResponse = () -> false;
 
-    assertThat(awaitWait(0, null)).contains(WAIT);
+    assertThat(awaitWait(0, null)).contains("has not answered").doesNotContain("former");
     assertThat(scenario.kafka.offset(FIRST)).isEmpty();
 
     coordinator().membersGetResponse = () -> true;

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.simulation;
 
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -21,6 +22,7 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
   @Override
   public Map<Partition, Check> check(Set<Partition> changelogs) {
     client.call();
+    client.awaitResponse(Request.CHANGELOG);
     var results = new TreeMap<Partition, Check>();
     changelogs.forEach(changelog -> results.put(changelog, check(changelog)));
     return results;
@@ -49,6 +51,7 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
 
   @Override
   public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> changelogs) {
+    client.awaitResponse(Request.LOG_END_VERIFICATION);
     var leaders = client.kafka.staleLeaders;
     var ends = leaders.verify(changelogs, leaders::changelogEnd);
     client.knowsChangelogLeaders = !ends.isEmpty();
@@ -58,6 +61,7 @@ record SimulatedChangelogReader(SimulatedClientFactory client) implements Change
   @Override
   public Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait) {
     client.call();
+    client.awaitResponse(Request.CHANGELOG);
     var results = new TreeMap<Partition, Read>();
     cursors.forEach(
         (changelog, cursor) ->

@@ -70,6 +70,9 @@ public final class SimulatedClientFactory implements ClientFactory {
   /** How many sends have not returned. */
   public int stalledSends;
 
+  /** How long the running task has waited for responses. Its result arrives that much later. */
+  public Duration taskTime = Duration.ZERO;
+
   boolean waitedForRecords;
 
   SimulatedClientFactory(SimulatedKafka kafka, Incarnation incarnation, List<String> inputs) {
@@ -213,6 +216,14 @@ public final class SimulatedClientFactory implements ClientFactory {
     if (happens(faults.fencedProducer())) {
       kafka.transactions.init(incarnation.transactionalId());
     }
+  }
+
+  void takes(Duration time) {
+    taskTime = taskTime.plus(time);
+  }
+
+  void awaitResponse(ResponseTimes.Request request) {
+    takes(kafka.responseTimes.of(request));
   }
 
   boolean takeStalledSend() {

@@ -1,5 +1,7 @@
 package io.hamstring.recovery.simulation;
 
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -39,12 +41,16 @@ final class SimulatedConsumer implements ConsumerClient {
   private final Map<Partition, Integer> highestEpochs = new HashMap<>();
 
   private final Set<Partition> paused = new HashSet<>();
+  private final SlowOffsetReads slowReads;
+  private long nextFetchAt;
   private RebalanceListener listener;
   private SimulatedGroupCoordinator.Member member;
 
   SimulatedConsumer(SimulatedClientFactory client) {
     this.client = client;
     this.kafka = client.kafka;
+    this.slowReads = new SlowOffsetReads(client);
+    this.nextFetchAt = kafka.now();
     highestEpochs.putAll(client.epochsOfNextConsumer);
     client.epochsOfNextConsumer.clear();
   }
@@ -122,6 +128,7 @@ final class SimulatedConsumer implements ConsumerClient {
   private final class PositionUpdater implements RebalanceListener {
     @Override
     public void onPartitionsAssigned(Set<Partition> added) {
+      slowReads.assignmentChanged();
       listener.onPartitionsAssigned(added);
     }
 
@@ -148,6 +155,10 @@ final class SimulatedConsumer implements ConsumerClient {
       client.lateTruncations.clear();
       return late;
     }
+    if (kafka.now() < nextFetchAt) {
+      return PollResult.EMPTY;
+    }
+    nextFetchAt = kafka.now() + kafka.responseTimes.of(Request.FETCH).toNanos();
     var records = new HashMap<Partition, List<InputRecord>>();
     var positions = new HashMap<Partition, Position>();
     var outOfRange = new TreeMap<Partition, Long>();
@@ -245,7 +256,7 @@ final class SimulatedConsumer implements ConsumerClient {
   }
 
   @Override
-  public OffsetSnapshot readOffsets(Set<Partition> requested, Duration timeout) {
+  public OffsetSnapshot readOffsets(Set<Partition> requested, ReadLimits limits) {
     client.call();
     client.hasNewMetadata = false;
     var topics = new TreeMap<String, OffsetSnapshot.Topic>();
@@ -275,17 +286,27 @@ final class SimulatedConsumer implements ConsumerClient {
       }
     }
     var offsets = kafka.staleCoordinator.respondToAdmin();
-    return new OffsetSnapshot(
+    var current = new OffsetSnapshot(
         SimulatedKafka.CLUSTER,
         kafka.describesTopics ? topics : Map.of(),
         offsets.committed(),
         offsets.unstable(),
         ranges,
         leaderEpochs);
+    return slowReads.deliver(current, limits);
+  }
+
+  @Override
+  public Duration lastReadTime() {
+    return slowReads.lastReadTime();
   }
 
   @Override
   public Optional<Map<Partition, CommittedOffset>> committedOffsets(Set<Partition> partitions) {
+    return slowReads.askCoordinator(partitions, () -> respondToMember(partitions));
+  }
+
+  private Optional<Map<Partition, CommittedOffset>> respondToMember(Set<Partition> partitions) {
     if (client.isCutOff()
         || partitions.stream().anyMatch(kafka.transactions.pending()::contains)
         || !kafka.staleCoordinator.membersGetResponse.getAsBoolean()) {
@@ -308,6 +329,7 @@ final class SimulatedConsumer implements ConsumerClient {
 
   @Override
   public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions) {
+    client.awaitResponse(Request.LOG_END_VERIFICATION);
     return client.isCutOff()
         ? Map.of()
         : kafka.staleLeaders.verify(partitions, kafka.staleLeaders::inputEnd);

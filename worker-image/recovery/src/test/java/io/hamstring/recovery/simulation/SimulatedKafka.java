@@ -47,6 +47,7 @@ public final class SimulatedKafka {
   static final Duration SESSION = Duration.ofSeconds(45);
 
   public final StaleLeaders staleLeaders = new StaleLeaders(this);
+  public final ResponseTimes responseTimes = new ResponseTimes();
   public final StaleCoordinator staleCoordinator = new StaleCoordinator(this);
 
   final Random random;

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.simulation;
 
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
@@ -142,6 +143,7 @@ final class SimulatedProducer implements ProducerClient {
 
   @Override
   public void commitTransaction() {
+    client.awaitResponse(Request.COMMIT);
     awaitQuota();
     kafka.runOtherActivity();
     var fault = kafka.takeCommitFault();

@@ -1,5 +1,6 @@
 package io.hamstring.recovery.simulation;
 
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot;
@@ -27,6 +28,7 @@ record SimulatedTransactionAdmin(
 
   @Override
   public BrokerKind askOneBroker(Duration timeout) {
+    awaitResponse(timeout);
     return coordinator(Set.of()).releases.brokers.get(0);
   }
 
@@ -37,6 +39,7 @@ record SimulatedTransactionAdmin(
 
   @Override
   public Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics, Duration timeout) {
+    awaitResponse(timeout);
     var logs = coordinator(Set.of()).logs;
     var epochs = new HashMap<Partition, LeaderEpoch>();
     logs.leaderEpochs.forEach(
@@ -64,6 +67,7 @@ record SimulatedTransactionAdmin(
 
   @Override
   public Map<Partition, OffsetSnapshot.Range> ranges(Set<Partition> partitions, Duration timeout) {
+    awaitResponse(timeout);
     var logs = coordinator(Set.of()).logs;
     var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
     partitions.forEach(partition -> ranges.put(partition, logs.range(partition)));
@@ -73,6 +77,7 @@ record SimulatedTransactionAdmin(
 
   @Override
   public GroupOffsets groupOffsets(Set<Partition> partitions, Duration timeout) {
+    awaitResponse(timeout);
     var coordinator = coordinator(Set.of(GROUP_OFFSETS));
     return new GroupOffsets(Map.copyOf(coordinator.committed()), coordinator.pending());
   }
@@ -91,6 +96,16 @@ record SimulatedTransactionAdmin(
       throw new KafkaCallException(FailureKind.TRANSPORT_LOST, "no broker answers", null);
     }
     return coordinator;
+  }
+
+  /** A call without a timeout of its own has enough time. */
+  private void awaitResponse(Duration timeout) {
+    var needed = client.kafka.responseTimes.of(Request.MARKER_CHECK);
+    if (timeout != null && needed.compareTo(timeout) > 0) {
+      client.takes(timeout);
+      throw new KafkaCallException(FailureKind.TRANSPORT_LOST, "the check has timed out", null);
+    }
+    client.takes(needed);
   }
 
   @Override

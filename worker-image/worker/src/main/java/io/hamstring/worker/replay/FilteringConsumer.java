@@ -1,5 +1,6 @@
 package io.hamstring.worker.replay;
 
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -77,8 +78,13 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   }
 
   @Override
-  public OffsetSnapshot readOffsets(Set<Partition> partitions, Duration timeout) {
-    return consumer.readOffsets(partitions, timeout);
+  public OffsetSnapshot readOffsets(Set<Partition> partitions, ReadLimits limits) {
+    return consumer.readOffsets(partitions, limits);
+  }
+
+  @Override
+  public Duration lastReadTime() {
+    return consumer.lastReadTime();
   }
 
   @Override

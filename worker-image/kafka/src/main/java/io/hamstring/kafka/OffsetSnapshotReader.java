@@ -1,0 +1,285 @@
+package io.hamstring.kafka;
+
+import static io.hamstring.kafka.KafkaOffsetReader.await;
+
+import io.hamstring.contract.AdaptiveTimeout;
+import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.ReadLimits;
+import io.hamstring.stage.Partition;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Reads {@link OffsetSnapshot}s. It sends as few requests as possible and all at once, because a
+ * takeover waits for the responses, and an admin client has one request in flight per broker.
+ *
+ * <p>A slow leader does not hold up the snapshot. Its request continues, and a later read can use
+ * the response. Thread-safe.
+ */
+final class OffsetSnapshotReader {
+
+  /** The longest wait for a partition that is described as having no leader. */
+  private static final Duration ELECTION_WAIT = Duration.ofSeconds(1);
+
+  /** A leader gets three requests, while the other responses can come from different brokers. */
+  private static final int LEADER_REQUESTS = 3;
+
+  private final KafkaOffsetReader reader;
+  private final InputTopicDescriber describer;
+
+  /** The latest request for each partition, until a read has used its response. */
+  private final Map<Partition, RangeRequest> openRequests = new ConcurrentHashMap<>();
+
+  private volatile Duration lastReadTime = Duration.ZERO;
+
+  private record GroupOffsets(Map<Partition, CommittedOffset> committed, Set<Partition> unstable) {}
+
+  private record LeaderResponse(OffsetSnapshot.Range range, Optional<Integer> epoch) {}
+
+  /**
+   * A request to the leader of one partition.
+   *
+   * @param topics the topics when it was sent
+   */
+  private record RangeRequest(
+      CompletableFuture<LeaderResponse> response,
+      CompletableFuture<InputTopics> topics,
+      long sentAt,
+      Duration timeout) {
+
+    boolean isUsable(long notBefore) {
+      return sentAt - notBefore >= 0 && !response.isCompletedExceptionally();
+    }
+
+    /** A response for a former topic is wrong, and a former leader may never respond. */
+    boolean fits(Partition partition, InputTopics current) {
+      return topics.getNow(InputTopics.NONE).hasSameLeader(partition, current);
+    }
+
+    Duration nextTimeout() {
+      return response.isCompletedExceptionally() ? AdaptiveTimeout.after(timeout, timeout) : timeout;
+    }
+  }
+
+  /**
+   * The requests of one read.
+   *
+   * @param ended completes when the topics and offsets have arrived or failed
+   */
+  private record Read(
+      long sentAt,
+      CompletableFuture<InputTopics> topics,
+      CompletableFuture<GroupOffsets> offsets,
+      CompletableFuture<Duration> ended,
+      Map<Partition, RangeRequest> ranges) {}
+
+  OffsetSnapshotReader(KafkaOffsetReader reader) {
+    this.reader = reader;
+    this.describer = new InputTopicDescriber(reader.admin(), reader.topics());
+  }
+
+  /** How long the latest read took, or took to fail, without the wait for leaders. */
+  Duration lastReadTime() {
+    return lastReadTime;
+  }
+
+  OffsetSnapshot read(Set<Partition> partitions, ReadLimits limits) {
+    return collect(send(partitions, limits), limits);
+  }
+
+  /**
+   * Returns empty if the brokers need longer than {@code wait}. The requests then continue, and
+   * open the connections for the next read.
+   */
+  Optional<OffsetSnapshot> readIfQuick(Set<Partition> partitions, Duration wait, Duration timeout) {
+    var limits = new ReadLimits(timeout, wait);
+    lastReadTime = wait;
+    var read = send(partitions, limits);
+    return endsBy(read.ended, read.sentAt + wait.toNanos())
+        ? Optional.of(collect(read, limits))
+        : Optional.empty();
+  }
+
+  private Read send(Set<Partition> partitions, ReadLimits limits) {
+    long now = System.nanoTime();
+    int millis = (int) limits.timeout().toMillis();
+    var offsets = groupOffsets(partitions, millis);
+    var before = describer.latest();
+    var topics = describer.describe(millis);
+    var ranges = new HashMap<>(openRequests);
+    ranges.keySet().retainAll(partitions);
+    ranges.values().removeIf(open -> !open.isUsable(now - limits.maxAge().toNanos()));
+    var missing = new HashSet<>(partitions);
+    missing.removeAll(ranges.keySet());
+    ranges.putAll(requestRanges(missing, limits, topics.exceptionally(failed -> before), now));
+    var ended =
+        CompletableFuture.allOf(topics, offsets)
+            .handle((both, failure) -> noteReadTime(Duration.ofNanos(System.nanoTime() - now)));
+    return new Read(now, topics, offsets, ended, ranges);
+  }
+
+  private Duration noteReadTime(Duration duration) {
+    lastReadTime = duration;
+    return duration;
+  }
+
+  private CompletableFuture<GroupOffsets> groupOffsets(Set<Partition> partitions, int millis) {
+    return reader
+        .listGroupOffsets(KafkaTypeConverter.toKafka(partitions), true, millis)
+        .toCompletionStage()
+        .toCompletableFuture()
+        .thenCompose(
+            stable ->
+                offsetsOfOthers(stable, millis)
+                    .thenApply(others -> combine(partitions, stable, others)));
+  }
+
+  /** Where a partition without an offset starts can depend on the offsets of the others. */
+  private CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> offsetsOfOthers(
+      Map<TopicPartition, OffsetAndMetadata> stable, int millis) {
+    if (stable.values().stream().allMatch(offset -> offset != null)) {
+      return CompletableFuture.completedFuture(Map.of());
+    }
+    return reader
+        .admin()
+        .listConsumerGroupOffsets(
+            reader.group(), new ListConsumerGroupOffsetsOptions().timeoutMs(millis))
+        .partitionsToOffsetAndMetadata()
+        .toCompletionStage()
+        .toCompletableFuture();
+  }
+
+  /** The client leaves out partitions whose offset is part of an open transaction. */
+  private static GroupOffsets combine(
+      Set<Partition> requested,
+      Map<TopicPartition, OffsetAndMetadata> stable,
+      Map<TopicPartition, OffsetAndMetadata> others) {
+    var unstable = new HashSet<>(requested);
+    unstable.removeAll(KafkaTypeConverter.fromKafka(stable.keySet()));
+    var all = new HashMap<>(others);
+    all.putAll(stable);
+    var committed = new HashMap<Partition, CommittedOffset>();
+    all.forEach(
+        (name, offset) -> {
+          if (offset != null) {
+            committed.put(KafkaTypeConverter.fromKafka(name), KafkaTypeConverter.fromKafka(offset));
+          }
+        });
+    return new GroupOffsets(committed, unstable);
+  }
+
+  private Map<Partition, RangeRequest> requestRanges(
+      Set<Partition> partitions,
+      ReadLimits limits,
+      CompletableFuture<InputTopics> topics,
+      long now) {
+    var timeout = AdaptiveTimeout.after(limits.timeout(), limits.leaderWait());
+    for (var partition : partitions) {
+      var earlier = openRequests.get(partition);
+      timeout = earlier == null ? timeout : longer(timeout, earlier.nextTimeout());
+    }
+    int millis = (int) timeout.toMillis();
+    var names = KafkaTypeConverter.toKafka(partitions);
+    var starts =
+        reader.listOffsets(names, OffsetSpec.earliest(), IsolationLevel.READ_COMMITTED, millis);
+    var ends =
+        reader.listOffsets(names, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED, millis);
+    var highWatermarks =
+        reader.listOffsets(names, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED, millis);
+    var requests = new HashMap<Partition, RangeRequest>();
+    for (var name : names) {
+      var start = starts.partitionResult(name).toCompletionStage().toCompletableFuture();
+      var end = ends.partitionResult(name).toCompletionStage().toCompletableFuture();
+      var latest = highWatermarks.partitionResult(name).toCompletionStage().toCompletableFuture();
+      var response =
+          CompletableFuture.allOf(start, end, latest)
+              .thenApply(all -> responseOf(start.join(), end.join(), latest.join()));
+      requests.put(
+          KafkaTypeConverter.fromKafka(name), new RangeRequest(response, topics, now, timeout));
+    }
+    openRequests.putAll(requests);
+    return requests;
+  }
+
+  private static LeaderResponse responseOf(
+      ListOffsetsResultInfo start, ListOffsetsResultInfo end, ListOffsetsResultInfo latest) {
+    long highWatermark = Math.max(end.offset(), latest.offset());
+    return new LeaderResponse(
+        new OffsetSnapshot.Range(start.offset(), end.offset(), highWatermark),
+        latest.leaderEpoch());
+  }
+
+  private OffsetSnapshot collect(Read read, ReadLimits limits) {
+    var leaderWait = longer(limits.leaderWait(), await(read.ended).multipliedBy(LEADER_REQUESTS));
+    var topics = await(read.topics);
+    var offsets = await(read.offsets);
+    var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
+    var leaderEpochs = new HashMap<Partition, Integer>();
+    read.ranges.forEach(
+        (partition, request) -> {
+          var wait = topics.hasLeader(partition) ? leaderWait : ELECTION_WAIT;
+          if (request.sentAt != read.sentAt && !request.fits(partition, topics)) {
+            openRequests.remove(partition, request);
+          } else if (endsBy(request.response, read.sentAt + wait.toNanos())) {
+            take(partition, request)
+                .ifPresent(
+                    response -> {
+                      ranges.put(partition, response.range);
+                      response.epoch.ifPresent(epoch -> leaderEpochs.put(partition, epoch));
+                    });
+          }
+        });
+    return new OffsetSnapshot(
+        topics.clusterId(),
+        topics.summaries(),
+        offsets.committed,
+        offsets.unstable,
+        ranges,
+        leaderEpochs);
+  }
+
+  /** A request that has timed out is remembered, so that the next one gets more time. */
+  private Optional<LeaderResponse> take(Partition partition, RangeRequest request) {
+    Optional<LeaderResponse> response = Optional.empty();
+    try {
+      response = Optional.of(await(request.response));
+    } catch (KafkaException failed) {
+      if (KafkaErrorClassifier.isTimeout(failed)) {
+        return response;
+      }
+      if (!KafkaErrorClassifier.isMissingOrForbiddenTopic(failed)) {
+        throw failed;
+      }
+    }
+    openRequests.remove(partition, request);
+    return response;
+  }
+
+  private static boolean endsBy(CompletableFuture<?> call, long deadline) {
+    long left = Math.max(0, deadline - System.nanoTime());
+    return await(
+        call.handle((result, failure) -> true)
+            .completeOnTimeout(false, left, TimeUnit.NANOSECONDS));
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return Collections.max(List.of(one, other));
+  }
+}
