@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       StateTakeoverMain.class,
       RestoreMain.class,
+      DistantTakeoverMain.class,
       LargeStateMain.class,
       LookupMain.class,
       NewWorkerMain.class,
