@@ -1,5 +1,7 @@
 package io.hamstring.cli.inspect;
 
+import org.apache.kafka.common.errors.TimeoutException;
+import java.util.concurrent.TimeUnit;
 import io.hamstring.cli.watch.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,13 +35,22 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Reads committed records up to fixed ends, without a consumer group. A person is waiting, so each
- * method soon throws a {@link KafkaException} if Kafka does not answer.
+ * method throws a {@link KafkaException} if Kafka does not answer: soon if it has never answered.
  */
 final class TopicReader implements AutoCloseable {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
   private static final Duration TRANSACTION_WAIT = Duration.ofSeconds(2);
-  private static final String REQUEST_MILLIS = "6000";
+  private static final String TIMEOUT_SETTING = "default.api.timeout.ms";
+
+  /** A call can need several consecutive responses from a slow broker. */
+  private static final String CALL_MILLIS = "30000";
+
+  /** It includes opening the connection, and leaves a call time to ask another broker. */
+  private static final String REQUEST_MILLIS = "10000";
+
+  /** Without any response in this time, the address or the security settings are wrong. */
+  private static final Duration FIRST_RESPONSE = Duration.ofSeconds(6);
 
   private static final Map<String, String> SETTINGS =
       Map.of(
@@ -53,6 +64,7 @@ final class TopicReader implements AutoCloseable {
 
   private final Admin admin;
   private final KafkaConsumer<byte[], byte[]> consumer;
+  private final boolean hasOwnTimeout;
   private final ReadProgress progress;
   private final Consumer<String> notes;
 
@@ -70,8 +82,8 @@ final class TopicReader implements AutoCloseable {
     progress = new ReadProgress(notes, System::nanoTime);
     var settings = kafka.clientSettings(SETTINGS);
     // A slow login may need more, so the user's own limit counts.
-    settings.putIfAbsent("default.api.timeout.ms", REQUEST_MILLIS);
-    settings.put("request.timeout.ms", settings.get("default.api.timeout.ms"));
+    hasOwnTimeout = settings.putIfAbsent(TIMEOUT_SETTING, CALL_MILLIS) != null;
+    settings.put("request.timeout.ms", hasOwnTimeout ? settings.get(TIMEOUT_SETTING) : REQUEST_MILLIS);
     consumer =
         new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     try {
@@ -192,8 +204,11 @@ final class TopicReader implements AutoCloseable {
     }
   }
 
-  private static <T> T await(KafkaFuture<T> answer) {
+  private <T> T await(KafkaFuture<T> answer) {
     try {
+      if (!hasOwnTimeout && !endsSoon(answer) && !isKafkaResponding()) {
+        throw new TimeoutException("no broker has responded");
+      }
       return answer.get();
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof KafkaException known
@@ -202,6 +217,26 @@ final class TopicReader implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       throw new InterruptException(interrupted);
     }
+  }
+
+  private static boolean endsSoon(KafkaFuture<?> answer) throws ExecutionException, InterruptedException {
+    return answer
+        .toCompletionStage()
+        .toCompletableFuture()
+        .handle((result, failure) -> true)
+        .completeOnTimeout(false, FIRST_RESPONSE.toMillis(), TimeUnit.MILLISECONDS)
+        .get();
+  }
+
+  /** A listener that expects a login responds once, and then closes the connection. */
+  private boolean isKafkaResponding() {
+    return hasCounted("response-total") && !hasCounted("connection-close-total");
+  }
+
+  private boolean hasCounted(String metricName) {
+    return admin.metrics().values().stream()
+        .filter(metric -> metric.metricName().name().equals(metricName))
+        .anyMatch(metric -> metric.metricValue() instanceof Double count && count > 0);
   }
 
   @Override

@@ -29,6 +29,9 @@ public final class BrokerMonitor implements AutoCloseable {
   // Kafka's default of one minute is too long for a display.
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
+  /** A call can need several consecutive responses from a slow broker. */
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
+
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final Admin admin;
@@ -47,7 +50,7 @@ public final class BrokerMonitor implements AutoCloseable {
                     "request.timeout.ms",
                     String.valueOf(REQUEST_TIMEOUT.toMillis()),
                     "default.api.timeout.ms",
-                    String.valueOf(REQUEST_TIMEOUT.toMillis()))));
+                    String.valueOf(CALL_TIMEOUT.toMillis()))));
   }
 
   /**
