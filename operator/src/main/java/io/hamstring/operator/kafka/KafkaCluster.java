@@ -22,11 +22,14 @@ import org.apache.kafka.common.Node;
 public record KafkaCluster(
     String bootstrapServers, String namespace, Map<String, String> clientConfig) {
 
-  /** Timeout of each request for polling. */
+  /** Timeout of each request for polling, unless the brokers respond slowly. */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
   /** A first call logs in at the bootstrap server, at any broker, and at the one that it needs. */
   private static final Duration CALL_WITH_LOGINS = CALL_TIMEOUT.multipliedBy(3);
+
+  /** A first call to brokers that need three seconds for each of its six responses. */
+  public static final Duration SLOW_FIRST_CALL = Duration.ofSeconds(20);
 
   public KafkaCluster {
     clientConfig = Map.copyOf(clientConfig);
@@ -67,42 +70,43 @@ public record KafkaCluster(
   }
 
   /** Creates a client whose responses {@code staleGuard} can check. */
-  public Admin createClient(String clientId, ResponseSizeGuard guard, StaleBrokerGuard staleGuard) {
-    return factory(clientId, NamespaceHostResolver.of(namespace), guard)
+  public Admin createClient(
+      String clientId, ResponseSizeGuard guard, StaleBrokerGuard staleGuard, Duration timeout) {
+    return factory(clientId, NamespaceHostResolver.of(namespace), guard, timeout)
         .create(staleGuard.routing());
   }
 
   Admin createClient(String clientId, NamespaceHostResolver resolver, ResponseSizeGuard guard) {
-    return factory(clientId, resolver, guard).create(new BrokerRouting());
+    return factory(clientId, resolver, guard, CALL_TIMEOUT).create(new BrokerRouting());
   }
 
-  /** Creates a client for a few calls, which also wait for slow logins. */
+  /** Creates a client for a few calls, which also wait for slow logins and slow brokers. */
   public Admin createPatientClient(String clientId, StaleBrokerGuard staleGuard) {
-    return patientFactory(clientId).create(staleGuard.routing());
+    return patientFactory(clientId, SLOW_FIRST_CALL).create(staleGuard.routing());
   }
 
-  /** Like {@link #createPatientClient}, but it uses only this broker's view of the leaders. */
-  public Admin createClientAt(Node broker, String clientId) {
+  /** Creates a client that waits for slow logins, and uses only this broker's view of the leaders. */
+  public Admin createClientAt(Node broker, String clientId, Duration timeout) {
     var routing = new BrokerRouting();
     routing.lookUpAt(broker);
-    return patientFactory(clientId).create(routing);
+    return patientFactory(clientId, timeout).create(routing);
   }
 
   private AdminClientFactory factory(
-      String clientId, NamespaceHostResolver resolver, ResponseSizeGuard guard) {
-    return new AdminClientFactory(settings(clientId, resolver), resolver, guard::accepts);
+      String clientId, NamespaceHostResolver resolver, ResponseSizeGuard guard, Duration timeout) {
+    return new AdminClientFactory(settings(clientId, resolver, timeout), resolver, guard::accepts);
   }
 
-  private AdminClientFactory patientFactory(String clientId) {
+  private AdminClientFactory patientFactory(String clientId, Duration timeout) {
     var resolver = NamespaceHostResolver.of(namespace);
-    var settings = settings(clientId, resolver);
-    if (ConnectTimeouts.includeLogin(settings)) {
+    var settings = settings(clientId, resolver, timeout);
+    if (ConnectTimeouts.includeLogin(settings) && timeout.compareTo(CALL_WITH_LOGINS) < 0) {
       settings.put("default.api.timeout.ms", (int) CALL_WITH_LOGINS.toMillis());
     }
     return new AdminClientFactory(settings, resolver, new ResponseSizeGuard()::accepts);
   }
 
-  private Map<String, Object> settings(String clientId, NamespaceHostResolver resolver) {
+  private Map<String, Object> settings(String clientId, NamespaceHostResolver resolver, Duration timeout) {
     var settings = new HashMap<String, Object>(clientConfig);
     settings.put("bootstrap.servers", resolver.bootstrapServers(bootstrapServers));
     settings.put("client.id", clientId);
@@ -110,8 +114,10 @@ public record KafkaCluster(
     settings.put("retry.backoff.ms", 5);
     settings.put("retry.backoff.max.ms", 500);
     settings.put("reconnect.backoff.max.ms", 1000);
-    settings.put("request.timeout.ms", (int) CALL_TIMEOUT.toMillis() - 1000);
-    settings.put("default.api.timeout.ms", (int) CALL_TIMEOUT.toMillis() - 500);
+    // A request includes opening the connection. A long call has time to ask another broker.
+    int millis = (int) timeout.toMillis();
+    settings.put("request.timeout.ms", Math.max((int) CALL_TIMEOUT.toMillis() - 1000, millis * 2 / 5));
+    settings.put("default.api.timeout.ms", millis - 500);
     settings.put("sasl.login.connect.timeout.ms", (int) CALL_TIMEOUT.toMillis());
     settings.put("sasl.login.read.timeout.ms", (int) CALL_TIMEOUT.toMillis());
     // The client repeats a failed request for a token for this long.

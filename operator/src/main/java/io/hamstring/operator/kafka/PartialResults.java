@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka;
 
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,9 +19,12 @@ import org.apache.kafka.common.KafkaFuture;
 /** The results of a batched request, in which each key can fail on its own. */
 public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed) {
 
-  /** Waits for all results, at most {@link KafkaCluster#CALL_TIMEOUT} in total. */
+  /** The client's own timeout ends each call. This limit applies only if the client is broken. */
+  private static final Duration MAX_WAIT = AdaptiveTimeout.MAX.plus(KafkaCluster.CALL_TIMEOUT);
+
+  /** Waits until each result has arrived or timed out. */
   public static <K, V> PartialResults<K, V> awaitAll(Map<K, KafkaFuture<V>> asked) {
-    return within(KafkaCluster.CALL_TIMEOUT, asked);
+    return within(MAX_WAIT, asked);
   }
 
   private static <K, V> PartialResults<K, V> within(Duration limit, Map<K, KafkaFuture<V>> asked) {
@@ -54,7 +58,7 @@ public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed
             .map(future -> future.toCompletionStage().toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(answers)
-        .orTimeout(KafkaCluster.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)
         .handle((all, someFailed) -> within(Duration.ZERO, asked));
   }
 

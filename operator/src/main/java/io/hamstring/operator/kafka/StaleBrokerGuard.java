@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka;
 
+import java.time.Duration;
 import io.hamstring.operator.kafka.internals.BrokerRouting;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,6 +56,11 @@ public final class StaleBrokerGuard {
   /** Forgets the responses so far. Call it before the requests that the next check covers. */
   public void reset() {
     routing.responders().clear();
+  }
+
+  /** See {@link BrokerRouting#takeSlowestResponse}. */
+  public Duration takeSlowestResponse() {
+    return routing.takeSlowestResponse();
   }
 
   /** Lets the client try all brokers again, because an excluded one may be the only one left. */

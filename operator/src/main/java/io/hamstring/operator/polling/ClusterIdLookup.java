@@ -1,5 +1,7 @@
 package io.hamstring.operator.polling;
 
+import io.hamstring.operator.kafka.StaleBrokerGuard;
+import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PartialResults;
@@ -59,6 +61,8 @@ public final class ClusterIdLookup implements ClusterIds {
   private static final class Question {
 
     private final KafkaCluster cluster;
+    private final AdaptiveTimeout timeout =
+ new AdaptiveTimeout(KafkaCluster.CALL_TIMEOUT, KafkaCluster.SLOW_FIRST_CALL);
     private boolean isRunning;
     private long nextRequestAt = System.nanoTime();
     private String id;
@@ -83,7 +87,7 @@ public final class ClusterIdLookup implements ClusterIds {
     private void request() {
       try {
         var guard = new ResponseSizeGuard();
-        var admin = cluster.createClient("hamstring-operator-cluster-id", guard);
+        var admin = cluster.createClient("hamstring-operator-cluster-id", guard, new StaleBrokerGuard(), timeout.get());
         var isAnswered = false;
         for (int call = 0; call < CALLS_PER_CLIENT && !isAnswered; call++) {
           var answer =
@@ -97,6 +101,9 @@ public final class ClusterIdLookup implements ClusterIds {
           isAnswered = answer.failureOf(cluster).filter(AdminErrorClassifier::isTimeout).isEmpty();
         }
         admin.close(Duration.ZERO);
+        if (!isAnswered) {
+          timeout.timedOut();
+        }
       } catch (KafkaException refused) {
         onFailure(AdminErrorClassifier.connectivityWithoutClient(refused));
       } finally {

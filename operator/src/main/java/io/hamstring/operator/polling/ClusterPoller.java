@@ -88,7 +88,7 @@ final class ClusterPoller {
     this.queue = queue;
     this.onClusterId = onClusterId;
     client = new PollClient(cluster, context.threads());
-    staleLogEndFilter = new StaleLogEndFilter(new CurrentLeaderLookup(cluster, context.threads()));
+    staleLogEndFilter = new StaleLogEndFilter(new CurrentLeaderLookup(cluster, client::timeout, context.threads()));
     reportPoller = new WorkerReportPoller(context.workers());
     topicChanges = new TopicChangeNotifier(context.listener(), context.store());
     // A random delay distributes the polls of different clients.
@@ -244,8 +244,10 @@ final class ClusterPoller {
             changelogs,
             changelogSettings);
     poll.connectivity = connectivity;
+    long start = System.nanoTime();
     return connectivity.isReachable()
         ? poll.run(polled, context.claims(), context.threads(), context.clock().instant())
+            .thenRun(() -> client.pollEnded(Duration.ofNanos(System.nanoTime() - start), poll.connectivity.isReachable()))
             .thenApply(done -> poll)
         : CompletableFuture.completedFuture(poll);
   }

@@ -1,5 +1,6 @@
 package io.hamstring.operator.polling;
 
+import java.util.function.Supplier;
 import io.hamstring.operator.kafka.KafkaCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,9 +27,10 @@ import org.apache.kafka.common.TopicPartition;
  * Reads log ends from the current leaders. The polling client caches leaders, so this class uses a
  * new client per broker and takes the response with the highest leader epoch.
  *
+ * @param timeout the current timeout of the polls
  * @param threads for creating and closing clients, which can block
  */
-record CurrentLeaderLookup(KafkaCluster cluster, Executor threads)
+record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Executor threads)
     implements StaleLogEndFilter.Lookup {
 
   /** Of two brokers, at least one is not the suspect. */
@@ -66,7 +68,7 @@ record CurrentLeaderLookup(KafkaCluster cluster, Executor threads)
   private CompletableFuture<Map<TopicPartition, LeaderOffsets>> readAt(
       Node broker, Set<TopicPartition> partitions) {
     return CompletableFuture.supplyAsync(
-            () -> cluster.createClientAt(broker, "hamstring-operator-leaders"), threads)
+            () -> cluster.createClientAt(broker, "hamstring-operator-leaders", timeout.get()), threads)
         .thenCompose(
             admin ->
                 readWith(admin, partitions)

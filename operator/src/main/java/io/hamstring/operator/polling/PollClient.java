@@ -19,6 +19,7 @@ final class PollClient {
   private final Executor threads;
   private final ResponseSizeGuard sizeGuard = new ResponseSizeGuard();
   private final StaleBrokerGuard staleGuard = new StaleBrokerGuard();
+  private final PollTimeout timeout = new PollTimeout();
   private Admin admin;
   private boolean isClosed;
 
@@ -36,7 +37,7 @@ final class PollClient {
 
   private ClusterConnectivity create() {
     try {
-      var created = cluster.createClient("hamstring-operator", sizeGuard, staleGuard);
+      var created = cluster.createClient("hamstring-operator", sizeGuard, staleGuard, timeout());
       if (!keep(created)) {
         created.close(Duration.ZERO);
       }
@@ -56,6 +57,18 @@ final class PollClient {
     return admin;
   }
 
+  synchronized Duration timeout() {
+    return timeout.get();
+  }
+
+  /** A client's timeouts are fixed, so the next poll gets a new client if they have to change. */
+  synchronized void pollEnded(Duration duration, boolean isReachable) {
+    if (timeout.pollEnded(duration, isReachable, staleGuard.takeSlowestResponse())) {
+      closeAdmin();
+      admin = null;
+    }
+  }
+
   StaleBrokerGuard staleGuard() {
     return staleGuard;
   }
@@ -72,8 +85,13 @@ final class PollClient {
   /** Returns at once. The requests of a running poll fail. */
   synchronized void close() {
     isClosed = true;
-    if (admin != null) {
-      threads.execute(() -> admin().close(Duration.ZERO));
+    closeAdmin();
+  }
+
+  private void closeAdmin() {
+    var closing = admin;
+    if (closing != null) {
+      threads.execute(() -> closing.close(Duration.ZERO));
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.hamstring.operator.kafka.internals;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,6 +12,7 @@ public final class BrokerRouting {
 
   private final Set<Integer> responders = ConcurrentHashMap.newKeySet();
   private final Set<Integer> excluded = ConcurrentHashMap.newKeySet();
+  private final AtomicLong slowestResponseMillis = new AtomicLong();
   private volatile Node lookupBroker;
 
   /**
@@ -32,6 +35,15 @@ public final class BrokerRouting {
 
   public Optional<Node> lookupBroker() {
     return Optional.ofNullable(lookupBroker);
+  }
+
+  /** The slowest first response on a new connection since the last call, without the login. */
+  public Duration takeSlowestResponse() {
+    return Duration.ofMillis(slowestResponseMillis.getAndSet(0));
+  }
+
+  void onFirstResponse(long millis) {
+    slowestResponseMillis.accumulateAndGet(millis, Math::max);
   }
 
   /** Bootstrap servers have negative IDs, and only supply the first broker list. */

@@ -1,5 +1,7 @@
 package io.hamstring.operator.kafka.internals;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.hamstring.contract.settings.ConnectTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,6 +28,12 @@ final class ImpatientSelector extends Selector {
 
   /** The time for the next attempt, for brokers whose last one was given up. */
   private final Map<String, Long> limits = new HashMap<>();
+
+  /** The new connections that are not ready for requests yet. */
+  private final Set<String> opening = new HashSet<>();
+
+  /** When each new connection became ready, until its first response. */
+  private final Map<String, Long> readyAt = new HashMap<>();
 
   private final BrokerRouting routing;
 
@@ -58,6 +66,8 @@ final class ImpatientSelector extends Selector {
     }
     super.connect(id, address, sendBuffer, receiveBuffer);
     deadlines.put(id, Time.SYSTEM.hiResClockMs() + limit(id));
+    readyAt.remove(id);
+    opening.add(id);
   }
 
   @Override
@@ -66,7 +76,8 @@ final class ImpatientSelector extends Selector {
     long now = Time.SYSTEM.hiResClockMs();
     super.poll(
         deadlines.values().stream().map(end -> Math.max(0, end - now)).reduce(timeout, Math::min));
-    completedReceives().forEach(response -> routing.onResponse(response.source()));
+    completedReceives().forEach(response -> onResponse(response.source()));
+    noteReadyConnections();
     routing.excluded().stream()
         .map(String::valueOf)
         .filter(id -> channel(id) != null)
@@ -80,6 +91,25 @@ final class ImpatientSelector extends Selector {
         deadlines.remove(id);
         limits.put(id, Math.min(2 * limit(id), ConnectTimeouts.MAX_MILLIS));
         drop(id);
+      }
+    }
+  }
+
+  private void onResponse(String id) {
+    routing.onResponse(id);
+    var since = readyAt.remove(id);
+    if (since != null) {
+      routing.onFirstResponse(Time.SYSTEM.hiResClockMs() - since);
+    }
+  }
+
+  /** The client asks for the API versions at once, so the first response shows the broker's speed. */
+  private void noteReadyConnections() {
+    opening.removeIf(id -> channel(id) == null);
+    for (var id : List.copyOf(opening)) {
+      if (channel(id).isConnected() && channel(id).ready()) {
+        opening.remove(id);
+        readyAt.put(id, Time.SYSTEM.hiResClockMs());
       }
     }
   }

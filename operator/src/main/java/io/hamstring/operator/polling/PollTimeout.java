@@ -1,0 +1,45 @@
+package io.hamstring.operator.polling;
+
+import io.hamstring.contract.AdaptiveTimeout;
+import io.hamstring.operator.kafka.KafkaCluster;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The timeout of a poll's requests. It grows only when a broker has responded slowly, so an outage
+ * or a partition without a leader does not prolong the polls. Used by one poll at a time.
+ */
+final class PollTimeout {
+
+  /** The consecutive responses that a new client needs from a single broker, with a margin. */
+  private static final int RESPONSES = 12;
+
+  /** A poll can miss the slow broker, so the timeout shrinks only after several quick polls. */
+  static final int QUICK_POLLS = 12;
+
+  private Duration timeout = KafkaCluster.CALL_TIMEOUT;
+  private int quickPolls;
+
+  Duration get() {
+    return timeout;
+  }
+
+  /**
+   * Takes the result of a poll, and returns whether the timeout has changed.
+   *
+   * @param slowestResponse the longest time that a broker is known to have needed for one response
+   */
+  boolean pollEnded(Duration duration, boolean isReachable, Duration slowestResponse) {
+    var before = timeout;
+    var needed = slowestResponse.multipliedBy(RESPONSES);
+    boolean hasTimedOut = duration.compareTo(timeout.minusSeconds(1)) >= 0;
+    quickPolls = duration.compareTo(KafkaCluster.CALL_TIMEOUT.dividedBy(2)) < 0 ? quickPolls + 1 : 0;
+    if (hasTimedOut && needed.compareTo(timeout.plusSeconds(1)) > 0) {
+      timeout = Collections.min(List.of(needed, AdaptiveTimeout.MAX));
+    } else if (!isReachable || quickPolls >= QUICK_POLLS) {
+      timeout = KafkaCluster.CALL_TIMEOUT;
+    }
+    return !timeout.equals(before);
+  }
+}
