@@ -85,7 +85,9 @@ public record KafkaCluster(
     return patientFactory(clientId, SLOW_FIRST_CALL).create(staleGuard.routing());
   }
 
-  /** Creates a client that waits for slow logins, and uses only this broker's view of the leaders. */
+  /**
+   * Creates a client that waits for slow logins, and uses only this broker's view of the leaders.
+   */
   public Admin createClientAt(Node broker, String clientId, Duration timeout) {
     var routing = new BrokerRouting();
     routing.lookUpAt(broker);
@@ -106,7 +108,8 @@ public record KafkaCluster(
     return new AdminClientFactory(settings, resolver, new ResponseSizeGuard()::accepts);
   }
 
-  private Map<String, Object> settings(String clientId, NamespaceHostResolver resolver, Duration timeout) {
+  private Map<String, Object> settings(
+      String clientId, NamespaceHostResolver resolver, Duration timeout) {
     var settings = new HashMap<String, Object>(clientConfig);
     settings.put("bootstrap.servers", resolver.bootstrapServers(bootstrapServers));
     settings.put("client.id", clientId);
@@ -116,7 +119,8 @@ public record KafkaCluster(
     settings.put("reconnect.backoff.max.ms", 1000);
     // A request includes opening the connection. A long call has time to ask another broker.
     int millis = (int) timeout.toMillis();
-    settings.put("request.timeout.ms", Math.max((int) CALL_TIMEOUT.toMillis() - 1000, millis * 2 / 5));
+    settings.put(
+        "request.timeout.ms", Math.max((int) CALL_TIMEOUT.toMillis() - 1000, millis * 2 / 5));
     settings.put("default.api.timeout.ms", millis - 500);
     settings.put("sasl.login.connect.timeout.ms", (int) CALL_TIMEOUT.toMillis());
     settings.put("sasl.login.read.timeout.ms", (int) CALL_TIMEOUT.toMillis());

@@ -1,7 +1,7 @@
 package io.hamstring.operator.kafka;
 
-import java.time.Duration;
 import io.hamstring.operator.kafka.internals.BrokerRouting;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package io.hamstring.operator.polling;
 
-import io.hamstring.operator.kafka.StaleBrokerGuard;
 import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PartialResults;
 import io.hamstring.operator.kafka.ResponseSizeGuard;
+import io.hamstring.operator.kafka.StaleBrokerGuard;
 import io.hamstring.operator.runtime.DaemonThreads;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
@@ -62,7 +62,7 @@ public final class ClusterIdLookup implements ClusterIds {
 
     private final KafkaCluster cluster;
     private final AdaptiveTimeout timeout =
- new AdaptiveTimeout(KafkaCluster.CALL_TIMEOUT, KafkaCluster.SLOW_FIRST_CALL);
+        new AdaptiveTimeout(KafkaCluster.CALL_TIMEOUT, KafkaCluster.SLOW_FIRST_CALL);
     private boolean isRunning;
     private long nextRequestAt = System.nanoTime();
     private String id;
@@ -87,7 +87,9 @@ public final class ClusterIdLookup implements ClusterIds {
     private void request() {
       try {
         var guard = new ResponseSizeGuard();
-        var admin = cluster.createClient("hamstring-operator-cluster-id", guard, new StaleBrokerGuard(), timeout.get());
+        var admin =
+            cluster.createClient(
+                "hamstring-operator-cluster-id", guard, new StaleBrokerGuard(), timeout.get());
         var isAnswered = false;
         for (int call = 0; call < CALLS_PER_CLIENT && !isAnswered; call++) {
           var answer =

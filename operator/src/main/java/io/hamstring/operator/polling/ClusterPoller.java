@@ -88,7 +88,8 @@ final class ClusterPoller {
     this.queue = queue;
     this.onClusterId = onClusterId;
     client = new PollClient(cluster, context.threads());
-    staleLogEndFilter = new StaleLogEndFilter(new CurrentLeaderLookup(cluster, client::timeout, context.threads()));
+    staleLogEndFilter =
+        new StaleLogEndFilter(new CurrentLeaderLookup(cluster, client::timeout, context.threads()));
     reportPoller = new WorkerReportPoller(context.workers());
     topicChanges = new TopicChangeNotifier(context.listener(), context.store());
     // A random delay distributes the polls of different clients.
@@ -247,7 +248,11 @@ final class ClusterPoller {
     long start = System.nanoTime();
     return connectivity.isReachable()
         ? poll.run(polled, context.claims(), context.threads(), context.clock().instant())
-            .thenRun(() -> client.pollEnded(Duration.ofNanos(System.nanoTime() - start), poll.connectivity.isReachable()))
+            .thenRun(
+                () ->
+                    client.pollEnded(
+                        Duration.ofNanos(System.nanoTime() - start),
+                        poll.connectivity.isReachable()))
             .thenApply(done -> poll)
         : CompletableFuture.completedFuture(poll);
   }

@@ -1,6 +1,5 @@
 package io.hamstring.operator.polling;
 
-import java.util.function.Supplier;
 import io.hamstring.operator.kafka.KafkaCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -68,7 +68,8 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
   private CompletableFuture<Map<TopicPartition, LeaderOffsets>> readAt(
       Node broker, Set<TopicPartition> partitions) {
     return CompletableFuture.supplyAsync(
-            () -> cluster.createClientAt(broker, "hamstring-operator-leaders", timeout.get()), threads)
+            () -> cluster.createClientAt(broker, "hamstring-operator-leaders", timeout.get()),
+            threads)
         .thenCompose(
             admin ->
                 readWith(admin, partitions)

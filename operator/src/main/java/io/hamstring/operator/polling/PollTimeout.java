@@ -34,7 +34,8 @@ final class PollTimeout {
     var before = timeout;
     var needed = slowestResponse.multipliedBy(RESPONSES);
     boolean hasTimedOut = duration.compareTo(timeout.minusSeconds(1)) >= 0;
-    quickPolls = duration.compareTo(KafkaCluster.CALL_TIMEOUT.dividedBy(2)) < 0 ? quickPolls + 1 : 0;
+    quickPolls =
+        duration.compareTo(KafkaCluster.CALL_TIMEOUT.dividedBy(2)) < 0 ? quickPolls + 1 : 0;
     if (hasTimedOut && needed.compareTo(timeout.plusSeconds(1)) > 0) {
       timeout = Collections.min(List.of(needed, AdaptiveTimeout.MAX));
     } else if (!isReachable || quickPolls >= QUICK_POLLS) {

@@ -3,39 +3,34 @@ package io.hamstring.operator.polling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.broker.BrokerOptions;
+import io.hamstring.broker.BrokerProcess;
+import io.hamstring.broker.BrokerRelay;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
 import io.hamstring.operator.runtime.NameIndex;
+import io.hamstring.operator.telemetry.GroupMembers;
+import io.hamstring.operator.telemetry.MaybeUnknownLong;
+import io.hamstring.operator.telemetry.PartitionOffsets;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.TopicClaims.Claim;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.hamstring.operator.telemetry.GroupMembers;
-import io.hamstring.operator.telemetry.MaybeUnknownLong;
-import io.hamstring.operator.telemetry.PartitionOffsets;
-import io.hamstring.broker.BrokerOptions;
-import io.hamstring.broker.BrokerProcess;
-import io.hamstring.broker.BrokerRelay;
-import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only broker needs three seconds for each response. */
@@ -82,7 +77,8 @@ class SlowBrokerPollTest {
                 assertThat(seen.group()).isEqualTo(GroupMembers.of(List.of()));
                 var empty = MaybeUnknownLong.of(0);
                 assertThat(seen.partitions().values())
-                    .containsExactly(new PartitionOffsets(MaybeUnknownLong.of(-1), empty, empty, empty));
+                    .containsExactly(
+                        new PartitionOffsets(MaybeUnknownLong.of(-1), empty, empty, empty));
               });
     } finally {
       threads.shutdownNow();

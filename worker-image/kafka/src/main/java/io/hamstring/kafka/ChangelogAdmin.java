@@ -1,6 +1,5 @@
 package io.hamstring.kafka;
 
-import java.util.HashSet;
 import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.ChangelogSettings;
@@ -13,6 +12,7 @@ import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,8 +84,12 @@ final class ChangelogAdmin {
    * @param user the worker's Kafka principal, for messages
    */
   ChangelogAdmin(
-      Admin admin, Timeouts timeouts, WorkerSettings.Stage stage, Map<String, String> producerConfig, String user) {
- this.timeouts = timeouts;
+      Admin admin,
+      Timeouts timeouts,
+      WorkerSettings.Stage stage,
+      Map<String, String> producerConfig,
+      String user) {
+    this.timeouts = timeouts;
     this.admin = admin;
     this.stage = stage;
     this.producerConfig = producerConfig;
@@ -274,7 +278,9 @@ final class ChangelogAdmin {
 
   private Optional<TopicDescription> describe(String topic) {
     var options =
-        new DescribeTopicsOptions().timeoutMs(timeouts.topics.millis()).includeAuthorizedOperations(true);
+        new DescribeTopicsOptions()
+            .timeoutMs(timeouts.topics.millis())
+            .includeAuthorizedOperations(true);
     long start = System.nanoTime();
     try {
       var description =

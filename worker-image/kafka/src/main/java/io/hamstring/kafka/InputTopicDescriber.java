@@ -40,7 +40,8 @@ final class InputTopicDescriber {
   CompletableFuture<InputTopics> describe(int timeoutMillis) {
     var known = latest;
     var ids = known.summaries().values().stream().map(one -> Uuid.fromString(one.id())).toList();
-    boolean knowsAll = known.summaries().keySet().containsAll(names) && !ids.contains(Uuid.ZERO_UUID);
+    boolean knowsAll =
+        known.summaries().keySet().containsAll(names) && !ids.contains(Uuid.ZERO_UUID);
     var described = knowsAll ? byId(ids, known.clusterId(), timeoutMillis) : byName(timeoutMillis);
     return described.thenApply(this::remember);
   }
@@ -69,7 +70,9 @@ final class InputTopicDescriber {
 
   private CompletableFuture<InputTopics> byName(int millis) {
     var topics =
-        admin.describeTopics(names, new DescribeTopicsOptions().timeoutMs(millis)).topicNameValues();
+        admin
+            .describeTopics(names, new DescribeTopicsOptions().timeoutMs(millis))
+            .topicNameValues();
     var cluster = admin.describeCluster(new DescribeClusterOptions().timeoutMs(millis)).clusterId();
     var calls = new ArrayList<KafkaFuture<?>>(topics.values());
     calls.add(cluster);

@@ -1,6 +1,5 @@
 package io.hamstring.kafka;
 
-import java.util.function.Supplier;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Prevents a commit for an input topic that was recreated. The consumer keeps its position in such

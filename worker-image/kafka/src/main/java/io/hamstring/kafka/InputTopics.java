@@ -11,7 +11,9 @@ import java.util.Map;
  * @param leaders the broker ID for each partition that has a leader
  */
 record InputTopics(
-    String clusterId, Map<String, OffsetSnapshot.Topic> summaries, Map<Partition, Integer> leaders) {
+    String clusterId,
+    Map<String, OffsetSnapshot.Topic> summaries,
+    Map<Partition, Integer> leaders) {
 
   static final InputTopics NONE = new InputTopics("", Map.of(), Map.of());
 

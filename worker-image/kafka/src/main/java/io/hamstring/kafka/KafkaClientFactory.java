@@ -249,7 +249,8 @@ public class KafkaClientFactory implements ClientFactory {
     return new KafkaChangelogReader(
         timeouts ->
             new ChangelogAdmin(
-                newAdmin(), timeouts,
+                newAdmin(),
+                timeouts,
                 settings.stage(),
                 settings.kafka().producerConfig(),
                 authorizationHints().user()),

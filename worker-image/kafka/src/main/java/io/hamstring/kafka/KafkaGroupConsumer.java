@@ -1,7 +1,6 @@
 package io.hamstring.kafka;
 
 import io.hamstring.contract.AdaptiveTimeout;
-import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -12,6 +11,7 @@ import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
@@ -154,7 +154,8 @@ final class KafkaGroupConsumer implements ConsumerClient {
    * Sends requests to the group coordinator and all leaders. It does not ask the coordinator for an
    * offset that is unstable, or whose epoch would make the consumer ignore the leader.
    */
-  private void useConsumerConnections(Set<Partition> all, OffsetSnapshot snapshot, Duration timeout) {
+  private void useConsumerConnections(
+      Set<Partition> all, OffsetSnapshot snapshot, Duration timeout) {
     var harmless =
         all.stream()
             .filter(one -> snapshot.isComplete(one) && !snapshot.hasEpochAboveLeader(one))

@@ -1,11 +1,11 @@
 package io.hamstring.kafka;
 
-import java.util.HashSet;
 import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -122,7 +122,8 @@ final class MemberOffsetReader {
    *
    * @return empty without a response in time, which includes that one of the offsets is unstable
    */
-  private Optional<Map<Partition, CommittedOffset>> read(Set<Partition> partitions, Duration timeout) {
+  private Optional<Map<Partition, CommittedOffset>> read(
+      Set<Partition> partitions, Duration timeout) {
     // With the protocol consumer, the client checks the timeout only after its next network event.
     var returned = new CompletableFuture<Void>();
     returned

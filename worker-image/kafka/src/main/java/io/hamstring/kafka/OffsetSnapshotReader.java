@@ -74,7 +74,9 @@ final class OffsetSnapshotReader {
     }
 
     Duration nextTimeout() {
-      return response.isCompletedExceptionally() ? AdaptiveTimeout.after(timeout, timeout) : timeout;
+      return response.isCompletedExceptionally()
+          ? AdaptiveTimeout.after(timeout, timeout)
+          : timeout;
     }
   }
 

@@ -1,17 +1,16 @@
 package io.hamstring.kafka;
 
-import org.apache.kafka.common.KafkaFuture;
-import java.util.Map;
-import java.util.function.Supplier;
 import io.hamstring.contract.names.Incarnation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.FenceProducersOptions;
@@ -19,6 +18,7 @@ import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclOperation;
 
 /**
@@ -79,27 +79,28 @@ record PredecessorCleanup(Admin admin, Duration timeout) {
   }
 
   private TopicAccess accessTo(
-      Map<String, KafkaFuture<TopicDescription>> described, List<String> inputs, List<String> outputs) {
+      Map<String, KafkaFuture<TopicDescription>> described,
+      List<String> inputs,
+      List<String> outputs) {
     var found = new TreeSet<String>();
     var notWritable = new TreeSet<String>();
-    described
-        .forEach(
-            (topic, answer) -> {
-              try {
-                var description = await(answer);
-                found.add(topic);
-                if (forbidsWriting(description)) {
-                  notWritable.add(topic);
-                }
-              } catch (KafkaException failed) {
-                if (!KafkaErrorClassifier.isMissingOrForbiddenTopic(failed.getCause())) {
-                  throw failed;
-                }
-                if (AuthorizationHints.isTopicAuthorizationFailure(failed.getCause())) {
-                  notWritable.add(topic);
-                }
-              }
-            });
+    described.forEach(
+        (topic, answer) -> {
+          try {
+            var description = await(answer);
+            found.add(topic);
+            if (forbidsWriting(description)) {
+              notWritable.add(topic);
+            }
+          } catch (KafkaException failed) {
+            if (!KafkaErrorClassifier.isMissingOrForbiddenTopic(failed.getCause())) {
+              throw failed;
+            }
+            if (AuthorizationHints.isTopicAuthorizationFailure(failed.getCause())) {
+              notWritable.add(topic);
+            }
+          }
+        });
     found.retainAll(inputs);
     notWritable.retainAll(outputs);
     return new TopicAccess(found, notWritable);

@@ -1,6 +1,5 @@
 package io.hamstring.kafka;
 
-import java.util.Optional;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
@@ -11,6 +10,7 @@ import io.hamstring.stage.OutputRecord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -111,13 +111,16 @@ final class RoutedTopics {
       var failure = lookUp(producer, topic);
       if (failure.filter(KafkaErrorClassifier::isTimeout).isPresent()) {
         // Slow brokers have not responded yet, and the client's request continues.
-        long deadline = System.nanoTime() + properties.worker().timeouts().transactionApi().toNanos();
+        long deadline =
+            System.nanoTime() + properties.worker().timeouts().transactionApi().toNanos();
         while (failure.isPresent() && System.nanoTime() - deadline < 0) {
           failure = lookUp(producer, topic);
         }
       }
       return failure
-          .filter(one -> KafkaErrorClassifier.kind(KafkaOperation.SEND, one) == FailureKind.TOPIC_MISSING)
+          .filter(
+              one ->
+                  KafkaErrorClassifier.kind(KafkaOperation.SEND, one) == FailureKind.TOPIC_MISSING)
           .isPresent();
     } catch (KafkaException noClient) {
       return false;

@@ -45,7 +45,9 @@ class ArchitectureTest {
                   belongTo(
                       KafkaClientFactory.class,
                       AdminClients.class,
-                      KafkaOffsetReader.class, OffsetSnapshotReader.class, InputTopicDescriber.class,
+                      KafkaOffsetReader.class,
+                      OffsetSnapshotReader.class,
+                      InputTopicDescriber.class,
                       KafkaTransactionAdmin.class,
                       BrokerReleases.class,
                       BrokerConnection.class,

@@ -72,7 +72,8 @@ class ChangelogAdminTest {
                       : describe((String) topic);
                 });
     var stage = new WorkerSettingsBuilder().name("g").group("g").buildStage();
-    new ChangelogAdmin(admin, new ChangelogAdmin.Timeouts(), stage, Map.of(), "user").provide(CHANGELOG);
+    new ChangelogAdmin(admin, new ChangelogAdmin.Timeouts(), stage, Map.of(), "user")
+        .provide(CHANGELOG);
   }
 
   private CreateTopicsResult create(NewTopic topic, Exception refusal) {

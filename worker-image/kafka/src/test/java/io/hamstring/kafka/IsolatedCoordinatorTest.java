@@ -185,7 +185,8 @@ class IsolatedCoordinatorTest {
     return partitions.stream()
         .anyMatch(
             one ->
-                one.committed() >= 0 || String.valueOf(one.waiting()).contains("two responses differ"));
+                one.committed() >= 0
+                    || String.valueOf(one.waiting()).contains("two responses differ"));
   }
 
   private void processWithNewWorker(Program program) throws IOException {

@@ -1,7 +1,5 @@
 package io.hamstring.cli.inspect;
 
-import org.apache.kafka.common.errors.TimeoutException;
-import java.util.concurrent.TimeUnit;
 import io.hamstring.cli.watch.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -29,6 +28,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -83,7 +83,8 @@ final class TopicReader implements AutoCloseable {
     var settings = kafka.clientSettings(SETTINGS);
     // A slow login may need more, so the user's own limit counts.
     hasOwnTimeout = settings.putIfAbsent(TIMEOUT_SETTING, CALL_MILLIS) != null;
-    settings.put("request.timeout.ms", hasOwnTimeout ? settings.get(TIMEOUT_SETTING) : REQUEST_MILLIS);
+    settings.put(
+        "request.timeout.ms", hasOwnTimeout ? settings.get(TIMEOUT_SETTING) : REQUEST_MILLIS);
     consumer =
         new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     try {
@@ -219,7 +220,8 @@ final class TopicReader implements AutoCloseable {
     }
   }
 
-  private static boolean endsSoon(KafkaFuture<?> answer) throws ExecutionException, InterruptedException {
+  private static boolean endsSoon(KafkaFuture<?> answer)
+      throws ExecutionException, InterruptedException {
     return answer
         .toCompletionStage()
         .toCompletableFuture()

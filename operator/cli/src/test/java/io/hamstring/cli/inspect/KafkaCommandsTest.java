@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.Executors;
-import java.time.Duration;
-import io.hamstring.broker.BrokerRelay;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.hamstring.api.v1alpha1.HamstringPipeline;

@@ -1,10 +1,10 @@
 package io.hamstring.operator.kafka.internals;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Node;
 
 /** Controls which brokers one admin client uses, and records which have responded. Thread-safe. */

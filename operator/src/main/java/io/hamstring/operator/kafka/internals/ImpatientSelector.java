@@ -1,13 +1,13 @@
 package io.hamstring.operator.kafka.internals;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.hamstring.contract.settings.ConnectTimeouts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.metrics.Metrics;
@@ -103,7 +103,9 @@ final class ImpatientSelector extends Selector {
     }
   }
 
-  /** The client asks for the API versions at once, so the first response shows the broker's speed. */
+  /**
+   * The client asks for the API versions at once, so the first response shows the broker's speed.
+   */
   private void noteReadyConnections() {
     opening.removeIf(id -> channel(id) == null);
     for (var id : List.copyOf(opening)) {

@@ -3,7 +3,6 @@ package io.hamstring.recovery.commit;
 import static io.hamstring.recovery.client.TransactionAdmin.GROUP_OFFSETS;
 import static io.hamstring.recovery.client.TransactionAdmin.UNACKNOWLEDGED;
 
-import java.util.function.Consumer;
 import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ReportPhrase;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Ensures that each transaction's commit or abort marker reaches all its partitions. Kafka 4.3 and
@@ -203,7 +203,9 @@ final class TransactionMarkers {
     boolean hasGroup = ofTopics.remove(GROUP_OFFSETS);
     var evidence = new TreeMap<Partition, TransactionEvidence>();
     if (!quiet.isEmpty()) {
-      within(markersTimeout, limit -> evidence.putAll(evidence(ranges(ofTopics, limit), hasGroup, limit)));
+      within(
+          markersTimeout,
+          limit -> evidence.putAll(evidence(ranges(ofTopics, limit), hasGroup, limit)));
     }
     forgetEnded(evidence);
     return evidence.values().stream().anyMatch(seen -> seen.commits() == State.OPEN);

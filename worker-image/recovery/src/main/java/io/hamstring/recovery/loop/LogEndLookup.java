@@ -1,11 +1,11 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -75,7 +75,7 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
     OffsetSnapshot snapshot;
     try {
       var timeout = AdaptiveTimeout.after(consumer.lastReadTime(), MIN_TIMEOUT);
- snapshot = consumer.readOffsets(assigned, new ReadLimits(timeout, LEADER_WAIT));
+      snapshot = consumer.readOffsets(assigned, new ReadLimits(timeout, LEADER_WAIT));
     } catch (KafkaCallException unanswered) {
       return Map.of();
     }

@@ -1,6 +1,5 @@
 package io.hamstring.recovery.partition;
 
-import java.util.Objects;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

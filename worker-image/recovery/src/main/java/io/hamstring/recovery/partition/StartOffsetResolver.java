@@ -1,6 +1,5 @@
 package io.hamstring.recovery.partition;
 
-import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -9,6 +8,7 @@ import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.context.ConsumerHolder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.RecoveryTracker;
@@ -202,7 +202,10 @@ public final class StartOffsetResolver {
       }
     }
     boolean isNeeded = mustCheckTopics || isPending() || now - nextTopicCheckAt >= 0;
-    if (!isWaitingForAnswer && isNeeded && !partitions.all().isEmpty() && now - nextRequestAt >= 0) {
+    if (!isWaitingForAnswer
+        && isNeeded
+        && !partitions.all().isEmpty()
+        && now - nextRequestAt >= 0) {
       request(consumerClient);
     }
   }
@@ -285,7 +288,8 @@ public final class StartOffsetResolver {
         context.nanos() - answeredAt + consumer.lastReadTime().toNanos() > QUICK_RESPONSE.toNanos();
     // Parking drops the fetched records, which costs further round trips.
     boolean mustPark =
-        isConfirmationOverdue(consumer) || (isSlow && seeker.competesWithPolls(response.snapshot()));
+        isConfirmationOverdue(consumer)
+            || (isSlow && seeker.competesWithPolls(response.snapshot()));
     var losses = seeker.startConfirmed(consumer, response, mustPark);
     if (losses.isEmpty()) {
       unconfirmed = response;

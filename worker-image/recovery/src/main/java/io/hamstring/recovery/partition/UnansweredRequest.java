@@ -1,10 +1,10 @@
 package io.hamstring.recovery.partition;
 
-import java.time.Instant;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.recovery.context.LoopContext;
 import java.time.Duration;
+import java.time.Instant;
 
 /**
  * Reports which request the new partitions are waiting for, and for how long. Used by the loop
@@ -48,7 +48,7 @@ final class UnansweredRequest {
       clear();
       message = request;
       since = context.now();
- sinceNanos = context.nanos();
+      sinceNanos = context.nanos();
     }
   }
 

@@ -1,6 +1,5 @@
 package io.hamstring.recovery.state;
 
-import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -8,6 +7,7 @@ import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.partition.ChangelogTail;
 import io.hamstring.recovery.partition.PartitionState;

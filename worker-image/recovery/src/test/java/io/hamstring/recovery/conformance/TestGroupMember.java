@@ -1,6 +1,5 @@
 package io.hamstring.recovery.conformance;
 
-import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.recovery.client.ClientFactory;
@@ -12,6 +11,7 @@ import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.ProducerClient;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;

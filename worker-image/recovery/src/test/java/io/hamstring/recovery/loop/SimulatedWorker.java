@@ -1,7 +1,5 @@
 package io.hamstring.recovery.loop;
 
-import java.util.EnumMap;
-import java.util.Map;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.records.WorkerVersion;
 import io.hamstring.contract.report.WorkerReport.RecoveryReport;
@@ -22,7 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -319,7 +319,10 @@ final class SimulatedWorker implements LoopContext {
   }
 
   private void endTimedCalls() {
-    lateEvents.stream().filter(late -> late.dueAt <= kafka.now()).map(LateEvent::event).forEach(events::addLast);
+    lateEvents.stream()
+        .filter(late -> late.dueAt <= kafka.now())
+        .map(LateEvent::event)
+        .forEach(events::addLast);
     lateEvents.removeIf(late -> late.dueAt <= kafka.now());
     for (var calls = timedCalls.iterator(); calls.hasNext(); ) {
       var call = calls.next();
@@ -365,7 +368,8 @@ final class SimulatedWorker implements LoopContext {
 
   @Override
   public void submitRestore(Runnable restore) {
-    (restoresHang ? hangingRestores : requests).addLast(new ClientTask(ClientThread.RESTORES, restore));
+    (restoresHang ? hangingRestores : requests)
+        .addLast(new ClientTask(ClientThread.RESTORES, restore));
   }
 
   /** Ends {@link #restoresHang}. */

@@ -1,12 +1,12 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.partition.PartitionPhase;
 import io.hamstring.recovery.partition.TestPartitions;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;

@@ -3,11 +3,11 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
-import java.util.stream.Stream;
-import java.util.List;
 import io.hamstring.recovery.simulation.ResponseTimes;
 import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

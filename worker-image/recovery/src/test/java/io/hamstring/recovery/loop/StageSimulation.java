@@ -34,9 +34,9 @@ import java.util.function.Function;
 
 /**
  * Simulates all situations together: a {@link Workload} with slow calls, outages and bad records,
- * on workers that are killed, frozen, stopped, put on trial and rewound, and with logs that go
- * back and brokers that respond slowly. Then the faults end. It checks the {@link SimulationRules} after each step. The run depends
- * only on protocol and seed.
+ * on workers that are killed, frozen, stopped, put on trial and rewound, and with logs that go back
+ * and brokers that respond slowly. Then the faults end. It checks the {@link SimulationRules} after
+ * each step. The run depends only on protocol and seed.
  */
 public final class StageSimulation implements SimulatedStage.Programs {
 

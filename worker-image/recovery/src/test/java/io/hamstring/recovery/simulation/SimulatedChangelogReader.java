@@ -1,10 +1,10 @@
 package io.hamstring.recovery.simulation;
 
-import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.LogEnd;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.stage.Partition;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.hamstring.recovery.simulation;
 
-import io.hamstring.recovery.simulation.ResponseTimes.Request;
-import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -12,7 +10,9 @@ import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -286,13 +286,14 @@ final class SimulatedConsumer implements ConsumerClient {
       }
     }
     var offsets = kafka.staleCoordinator.respondToAdmin();
-    var current = new OffsetSnapshot(
-        SimulatedKafka.CLUSTER,
-        kafka.describesTopics ? topics : Map.of(),
-        offsets.committed(),
-        offsets.unstable(),
-        ranges,
-        leaderEpochs);
+    var current =
+        new OffsetSnapshot(
+            SimulatedKafka.CLUSTER,
+            kafka.describesTopics ? topics : Map.of(),
+            offsets.committed(),
+            offsets.unstable(),
+            ranges,
+            leaderEpochs);
     return slowReads.deliver(current, limits);
   }
 

@@ -1,6 +1,5 @@
 package io.hamstring.recovery.simulation;
 
-import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
@@ -8,6 +7,7 @@ import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
 import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedKafka.CommitFault;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;

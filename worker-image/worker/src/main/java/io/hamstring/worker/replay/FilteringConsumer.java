@@ -1,6 +1,5 @@
 package io.hamstring.worker.replay;
 
-import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -9,6 +8,7 @@ import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
