@@ -43,9 +43,12 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
 
   /**
    * The times while a condition has this reason. A loss stays visible for an hour, but not the
-   * advice for a gap that has been closed.
+   * advice for a gap that has been closed, or for a rollout that is over.
    */
   static DebounceTimes of(SymptomType type, String reason, TimeScale timeScale) {
+    if (WorkersSymptom.isAboutRollout(reason)) {
+      return ofSeconds(0, 0, timeScale);
+    }
     return Trait.ENDS_PROMPTLY.appliesTo(reason)
         ? ofSeconds(0, 10, timeScale)
         : of(type, timeScale);

@@ -227,8 +227,7 @@ record SummaryConditions(
         "AllStagesReady",
         incomplete.isEmpty()
             ? describeCompleteStages()
-            : "all running stages are processing their input; some workers are missing or"
-                + " outdated: "
+            : "all running stages are processing their input; stage "
                 + incomplete
                 + describeStoppedStages());
   }
@@ -338,7 +337,7 @@ record SummaryConditions(
   private String describe(Predicate<StageWorkerStatus> which) {
     return look.workers().stream()
         .filter(which)
-        .map(StageWorkerStatus::describe)
+        .map(StageWorkerStatus::describeRollout)
         .collect(Collectors.joining("; "));
   }
 }

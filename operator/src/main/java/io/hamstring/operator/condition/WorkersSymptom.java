@@ -42,6 +42,23 @@ public final class WorkersSymptom {
     return missing(workers);
   }
 
+  /**
+   * The same, given the symptom that is active, which may be null. While workers are still missing,
+   * the advice for a failed rollout is replaced as soon as that rollout is over.
+   */
+  public static ObservedCondition of(
+      StageWorkerStatus workers, List<WorkerObservation> polled, ObservedCondition active, Instant now) {
+    var found = of(workers, polled, now);
+    boolean wasAboutRollout = active != null && isAboutRollout(active.reason());
+    return wasAboutRollout && found.keepsEarlier() ? missing(workers) : found;
+  }
+
+  /** Whether the reason comes from the plan of a rollout, which is certain and does not flap. */
+  static boolean isAboutRollout(String reason) {
+    return reason.equals(ProblemReason.ROLLOUT_FAILED.id())
+        || reason.equals(ProblemReason.ROLLOUT_HALTED.id());
+  }
+
   /** The symptom of a stage that lacks workers, without the grace period for starting pods. */
   public static ObservedCondition missing(StageWorkerStatus workers) {
     return ObservedCondition.alert(
@@ -50,7 +67,8 @@ public final class WorkersSymptom {
               case ROLLOUT_FAILED -> ProblemReason.ROLLOUT_FAILED;
               default -> ProblemReason.PODS_NOT_READY;
             },
-            Math.max(1, workers.wanted() - workers.ready()),
+            // The detail of a failed rollout changes with its retrials.
+            workers.phase() == StagePhase.ROLLOUT_FAILED ? workers.detail().hashCode() : Math.max(1, workers.wanted() - workers.ready()),
             "stage "
                 + workers.describe()
                 + (workers.detail().isEmpty()

@@ -1,5 +1,6 @@
 package io.hamstring.operator.stage;
 
+import io.hamstring.contract.DurationFormat;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.StagePod;
@@ -37,14 +38,31 @@ final class RolloutMessages {
   }
 
   static String failed(PlanningContext context, Failure failure) {
+    var retrial = new TrialProgress(context).runningRetrial();
+    if (retrial.isPresent()) {
+      return retrying(failure, retrial.get());
+    }
     var needsRoom = failure.kind() == Failure.Kind.NO_ROOM && !context.stopsFirst();
-    return "%s%s. The rollout changed %s. For now, %s%s"
+    return "%s%s. The rollout changed %s. %s %s%s"
         .formatted(
             needsRoom ? "the rollout needs capacity for one more pod: " : "",
             failure.reason(),
             failure.change(),
+            context.isFailureFinal() ? "The failure is final:" : "For now,",
             outcome(context),
             needsRoom ? "; " + makeRoom(context) : wayOut(context, failure));
+  }
+
+  private static String retrying(Failure failure, TrialTerms terms) {
+    var why =
+        switch (terms.verdict()) {
+          case CONFIRMED -> "one failure on a valid record can have a temporary cause";
+          case EXCUSED -> "the old workers discarded records too, so that record may be bad";
+          case PENDING, INCONCLUSIVE, UNAVAILABLE -> "it is not known whether the version is at fault";
+        };
+    return ("%s. The rollout changed %s. A retrial is running, because %s. The version is proven"
+            + " after at least %s of processing without failures; wait for the result")
+        .formatted(failure.reason(), failure.change(), why, DurationFormat.format(terms.duration()));
   }
 
   /** The rest of the message, with the action after its semicolon. */

@@ -1,5 +1,6 @@
 package io.hamstring.operator.stage;
 
+import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.Strategy;
@@ -26,7 +27,8 @@ public record StagePlan(
     boolean mayRunOldTemplate,
     int predecessorReplicas,
     RolloutHistory history,
-    RolloutState forWorkers) {
+    RolloutState forWorkers,
+    StageRollout progress) {
 
   /**
    * The version of the spec, or the {@linkplain FailedSpec renewal} that precedes it. While it is
@@ -63,7 +65,8 @@ public record StagePlan(
         mayRunOldTemplate,
         0,
         history,
-        forWorkers);
+        forWorkers,
+        StageRollout.NONE);
   }
 
   /** Why a rewind or a replay of dead letters has to wait; empty if it need not. */

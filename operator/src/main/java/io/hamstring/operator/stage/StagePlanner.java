@@ -76,7 +76,8 @@ public final class StagePlanner {
         mayRunOldTemplate(),
         predecessorReplicas(),
         history,
-        TrialTerms.forWorkers(context));
+        TrialTerms.forWorkers(context),
+        new TrialProgress(context).in(status.phase()));
   }
 
   /**

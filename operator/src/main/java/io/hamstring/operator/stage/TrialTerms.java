@@ -1,5 +1,6 @@
 package io.hamstring.operator.stage;
 
+import java.time.Duration;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
@@ -60,6 +61,12 @@ record TrialTerms(PlanningContext context, Trial trial) {
         : Verdict.UNAVAILABLE;
   }
 
+  /** How long the version must run without failures. */
+  Duration duration() {
+    var configured = context.request().trialDuration();
+    return applies(Flag.RETRIAL) ? verdict().duration(usualTolerance(), configured) : configured;
+  }
+
   private Tolerance tolerance() {
     return applies(Flag.RETRIAL) ? verdict().tolerance(usualTolerance()) : usualTolerance();
   }
@@ -102,7 +109,7 @@ record TrialTerms(PlanningContext context, Trial trial) {
   }
 
   /** Whether the version on trial has nobody to leave its partitions to. */
-  private boolean isAlone() {
+  boolean isAlone() {
     var others = context.live().podsOtherThan(trial.version());
     if (context.history().state() == VersionState.ROLLED_BACK) {
       return context.returnsBesideWorkers() && others.noneMatch(StagePod::isReady);

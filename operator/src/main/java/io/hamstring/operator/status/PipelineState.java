@@ -31,7 +31,19 @@ public record PipelineState(
     Map<String, StagePlan> plans,
     ScalingPlan scalingPlan,
     PipelineConditions conditions,
-    WrittenStatus written) {
+    WrittenStatus written,
+    RecentRollouts rollouts) {
+
+  /** Creates the state of a pipeline without recent rollouts. */
+  public PipelineState(
+      ReconcileOutcome outcome,
+      List<StageWorkerStatus> workers,
+      Map<String, StagePlan> plans,
+      ScalingPlan scalingPlan,
+      PipelineConditions conditions,
+      WrittenStatus written) {
+    this(outcome, workers, plans, scalingPlan, conditions, written, RecentRollouts.NONE);
+  }
 
   /**
    * @param resource the reconciled resource, without spec and status
@@ -116,6 +128,6 @@ public record PipelineState(
   }
 
   public PipelineState with(WrittenStatus newer) {
-    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, newer);
+    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, newer, rollouts);
   }
 }

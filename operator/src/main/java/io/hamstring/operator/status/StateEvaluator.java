@@ -1,5 +1,7 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.operator.symptom.RolloutEvidence;
+import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
@@ -89,6 +91,7 @@ public final class StateEvaluator {
             ? PersistedState.conditionsIn(written.status(), names)
             : before.conditions(),
         written,
+        (before == null ? RecentRollouts.NONE : before.rollouts()).afterReconcile(outcome.generation(), plans, now),
         now);
   }
 
@@ -134,7 +137,7 @@ public final class StateEvaluator {
       }
     }
     return observe(
-        before.outcome(), workers, plans, scaling, before.conditions(), before.written(), now);
+        before.outcome(), workers, plans, scaling, before.conditions(), before.written(), before.rollouts(), now);
   }
 
   /** Whether the stage has zero replicas although its plan does not stop it. */
@@ -178,10 +181,12 @@ public final class StateEvaluator {
       ScalingPlan scalingPlan,
       PipelineConditions before,
       WrittenStatus written,
+      RecentRollouts earlier,
       Instant now) {
     var pipeline = outcome.runningPipeline();
     var workers = withPlans(pipeline, counted, plans);
     var phases = plans.values().stream().map(StagePlan::phase).toList();
+    var rollouts = pipeline == null ? earlier : rollouts(pipeline, earlier, plans, before, now);
     var conditions =
         before.afterObservation(
             new PipelineObservation(
@@ -192,13 +197,30 @@ public final class StateEvaluator {
                 outcome.applyProblems(now),
                 outcome.reconcileBlocker(),
                 workers,
-                symptoms(pipeline, workers, plans, before, now),
+                symptoms(pipeline, workers, plans, before, rollouts, now),
                 !outcome.applyResult().isSuccess(),
                 outcome.secretGracePeriod().isActive(),
                 suspendedStages(pipeline)),
             telemetryConfig.timeScale(),
             now);
-    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, written);
+    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, written, rollouts);
+  }
+
+  private RecentRollouts rollouts(
+      Pipeline pipeline,
+      RecentRollouts earlier,
+      Map<String, StagePlan> plans,
+      PipelineConditions before,
+      Instant now) {
+    var key = PipelineKey.of(pipeline);
+    return earlier.afterObservation(
+        pipeline.stages(),
+        plans,
+        stage -> before.activeIn(stage).containsKey(SymptomType.RECORDS_REJECTED),
+        pipeline.stages().stream()
+            .flatMap(stage -> telemetryStore.of(key.stage(stage.name())).stream())
+            .flatMap(window -> window.latest().reports()),
+        now);
   }
 
   private List<StageWorkerStatus> withPlans(
@@ -208,8 +230,12 @@ public final class StateEvaluator {
             workers ->
                 workers.phase() == StagePhase.DRAINING
                     ? draining(pipeline, workers)
-                    : withPlan(workers, plans.get(workers.stage())))
+                    : withPlan(workers, plans.get(workers.stage())).withRollout(rolloutOf(plans.get(workers.stage()))))
         .toList();
+  }
+
+  private static StageRollout rolloutOf(StagePlan plan) {
+    return plan == null ? StageRollout.NONE : plan.progress();
   }
 
   /** A stage has no plan if an edit that removes it could not be written. */
@@ -260,6 +286,7 @@ public final class StateEvaluator {
       List<StageWorkerStatus> workers,
       Map<String, StagePlan> plans,
       PipelineConditions before,
+      RecentRollouts rollouts,
       Instant now) {
     var symptoms = new TreeMap<String, Map<SymptomType, ObservedCondition>>();
     for (int i = 0; i < workers.size(); i++) {
@@ -272,6 +299,7 @@ public final class StateEvaluator {
               workers.get(i),
               isStoppedExternally(workers.get(i), plans),
               before.activeIn(stage.name()),
+              rollouts.evidenceOf(stage.name(), workers.get(i).rollout()),
               now));
     }
     return symptoms;
@@ -279,6 +307,7 @@ public final class StateEvaluator {
 
   private static Map<SymptomType, ObservedCondition> evaluate(
       StageWorkerStatus workers,
+      RolloutEvidence rollout,
       MonitoredStage stage,
       ObservationWindow window,
       SymptomThresholds thresholds,
@@ -287,9 +316,10 @@ public final class StateEvaluator {
     if (workers.isStopped()) {
       return SymptomEvaluator.evaluateWithoutWorkers(stage, window, thresholds, now);
     }
-    return workers.isAsleep()
+    var found = workers.isAsleep()
         ? SymptomEvaluator.evaluateAsleep(stage, window, thresholds, now, active)
         : SymptomEvaluator.evaluate(stage, window, thresholds, now, active);
+    return rollout.applyTo(found, stage, window, thresholds, now, active);
   }
 
   /** If a rule fails, the symptoms of the stage are unknown. */
@@ -299,6 +329,7 @@ public final class StateEvaluator {
       StageWorkerStatus workers,
       boolean isStoppedExternally,
       Map<SymptomType, ObservedCondition> active,
+      RolloutEvidence rollout,
       Instant now) {
     var key = PipelineKey.of(pipeline);
     var monitored =
@@ -315,7 +346,7 @@ public final class StateEvaluator {
         history.flatMap(
             window ->
                 ErrorBoundary.attempt(
-                    key, () -> evaluate(workers, monitored, window, thresholds, now, active)));
+                    key, () -> evaluate(workers, rollout, monitored, window, thresholds, now, active)));
     if (workers.isStopped()) {
       var symptoms = evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
       if (isStoppedExternally) {
@@ -339,7 +370,7 @@ public final class StateEvaluator {
             .of(key.stage(stage.name()))
             .map(window -> window.latest().workers())
             .orElse(List.of());
-    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, polled, now));
+    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, polled, active.get(SymptomType.WORKERS_NOT_READY), now));
     return symptoms;
   }
 }

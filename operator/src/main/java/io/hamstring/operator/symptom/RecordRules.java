@@ -1,5 +1,7 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.operator.symptom.RolloutEvidence.Edit;
+import java.util.function.Function;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.contract.report.WaitCause;
@@ -45,7 +47,7 @@ final class RecordRules {
   static ObservedCondition poisonRecords(StageEvidence evidence) {
     var blocked = evidence.partitionsWaitingFor(SymptomType.POISON_RECORDS);
     if (!blocked.isEmpty()) {
-      return blockedAlert(evidence, blocked).waitingAt(WaitingRecord.in(blocked.stream()));
+      return blockedAlert(evidence, blocked, oldest -> remedy(evidence, oldest)).waitingAt(WaitingRecord.in(blocked.stream()));
     }
     var window = evidence.thresholds().recordWindow();
     var recent = evidence.countersWithin(window);
@@ -128,8 +130,15 @@ final class RecordRules {
         + ". Otherwise set the stage's onPoison.deadLetterTopic to keep the record";
   }
 
-  private static ObservedCondition blockedAlert(
+  /** The rollout may be the fix, so advice to revert the latest change would be outdated. */
+  static ObservedCondition blockedInReplacedWorker(
       StageEvidence evidence, List<PartitionReport> blocked) {
+    return blockedAlert(
+        evidence, blocked, oldest -> "; wait for the rollout, which is replacing this worker");
+  }
+
+  private static ObservedCondition blockedAlert(
+      StageEvidence evidence, List<PartitionReport> blocked, Function<PartitionReport, String> remedy) {
     var oldest =
         blocked.stream()
             .min(Comparator.comparing(partition -> partition.waiting().since()))
@@ -144,7 +153,7 @@ final class RecordRules {
         oldest.waiting().offset(),
         blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "",
         oldest.waiting().detail(),
-        remedy(evidence, oldest),
+        remedy.apply(oldest),
         offersSkip
             ? ". As a last resort, spec.replays can skip it, but it then has no result and no dead letter: "
             : "",
@@ -163,28 +172,33 @@ final class RecordRules {
   }
 
   static ObservedCondition recordsRejected(StageEvidence evidence) {
-    return DatabaseRules.leftOut(evidence).orElseGet(() -> invalidRecords(evidence));
+    return DatabaseRules.leftOut(evidence).or(() -> invalidRecords(evidence, Optional.empty())).orElseGet(() -> evidence.healthyIfAllReported(SymptomType.RECORDS_REJECTED));
   }
 
-  private static ObservedCondition invalidRecords(StageEvidence evidence) {
+  static Optional<ObservedCondition> invalidRecords(StageEvidence evidence, Optional<Edit> suspect) {
     var window = evidence.thresholds().recordWindow();
     var recent = evidence.countersWithin(window);
     var percent = 100 * recent.invalidRecords() / Math.max(1, recent.recordsIn());
     if (recent.recordsIn() < MIN_RECORDS || percent < MAX_INVALID_PERCENT) {
-      return evidence.healthyIfAllReported(SymptomType.RECORDS_REJECTED);
+      return Optional.empty();
     }
-    return evidence.alert(
-        ProblemReason.INVALID_RECORDS,
-        recent.invalidRecords(),
-        "stage %s dropped %s %% of its records in the last %s as invalid%s; fix the upstream"
-            + " producer. If the records are valid, change the stage's"
-            + " config.requiredLogInformation",
-        percent,
-        StageEvidence.text(window),
-        evidence
-            .anyReported(WorkerReport::lastBrokenRule)
-            .map(rule -> ". The latest record violated the rule '" + rule + "'")
-            .orElse(""));
+    return Optional.of(
+        evidence.alert(
+            ProblemReason.INVALID_RECORDS,
+            recent.invalidRecords(),
+            "stage %s%s dropped %s %% of its records in the last %s as invalid%s; %s",
+            suspect
+                .map(edit -> ": after the edit that created version %s of stage %s, the stage".formatted(edit.version(), edit.stage()))
+                .orElse(""),
+            percent,
+            StageEvidence.text(window),
+            evidence
+                .anyReported(WorkerReport::lastBrokenRule)
+                .map(rule -> ". The latest record violated the rule '" + rule + "'")
+                .orElse(""),
+            suspect.isPresent()
+                ? "revert or fix that edit if you have not yet. If it is correct, fix the upstream producer"
+                : "fix the upstream producer. If the records are valid, change the stage's config.requiredLogInformation"));
   }
 
   /** The workers wait and try again, so no record is lost. */

@@ -25,7 +25,22 @@ public record StageWorkerStatus(
     Instant progressedAt,
     String detail,
     boolean isOnlyWaiting,
-    List<Instant> addedAt) {
+    List<Instant> addedAt,
+    StageRollout rollout) {
+
+  /** The status according to the Deployment alone. */
+  public StageWorkerStatus(
+      String stage,
+      int wanted,
+      int ready,
+      int standby,
+      StagePhase phase,
+      Instant progressedAt,
+      String detail,
+      boolean isOnlyWaiting,
+      List<Instant> addedAt) {
+    this(stage, wanted, ready, standby, phase, progressedAt, detail, isOnlyWaiting, addedAt, StageRollout.NONE);
+  }
 
   /** The status of a stage that no scale-up excuses. */
   public StageWorkerStatus(
@@ -125,7 +140,14 @@ public record StageWorkerStatus(
         progressedAt,
         otherDetail,
         isOnlyWaiting,
-        addedAt);
+        addedAt,
+        rollout);
+  }
+
+  /** Returns a copy with the progress of the stage's rollout. */
+  public StageWorkerStatus withRollout(StageRollout progress) {
+    return new StageWorkerStatus(
+        stage, wanted, ready, standby, phase, progressedAt, detail, isOnlyWaiting, addedAt, progress);
   }
 
   /** Whether enough workers are ready: one of several, or a quarter of many, may be missing. */
@@ -158,10 +180,19 @@ public record StageWorkerStatus(
 
   /** For example {@code name: 1/2 workers ready (reason)}. A failed rollout has only its reason. */
   public String describe() {
+    return describe("");
+  }
+
+  /** Like {@link #describe}, with the number of outdated workers and the running canary trial. */
+  public String describeRollout() {
+    return describe(rollout.describe());
+  }
+
+  private String describe(String progress) {
     if (phase == StagePhase.ROLLOUT_FAILED) {
       return stage + ": " + detail;
     }
     var reason = detail.isEmpty() ? "" : " (" + detail + ")";
-    return "%s: %s/%s workers ready%s".formatted(stage, ready, wanted, reason);
+    return "%s: %s/%s workers ready%s%s".formatted(stage, ready, wanted, progress, reason);
   }
 }

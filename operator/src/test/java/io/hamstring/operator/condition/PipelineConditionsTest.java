@@ -1,5 +1,7 @@
 package io.hamstring.operator.condition;
 
+import io.hamstring.operator.telemetry.StageRollout;
+import java.util.Set;
 import static io.hamstring.operator.symptom.ConditionStatus.FALSE;
 import static io.hamstring.operator.symptom.ConditionStatus.TRUE;
 import static io.hamstring.operator.symptom.ConditionStatus.UNKNOWN;
@@ -320,6 +322,18 @@ class PipelineConditionsTest {
                 .status())
         .as("after a restart of the operator")
         .isEqualTo(TRUE);
+  }
+
+  @Test
+  void readySaysHowManyWorkersAnUpgradeHasYetToReplace() {
+    var first = PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
+    var rolling = new StageWorkerStatus("a", 2, 2, 0, StagePhase.ROLLING_OUT, T0, "");
+    workers = List.of(rolling.withRollout(new StageRollout(Set.of("new"), 1, Optional.empty())), up("b"));
+
+    var ready = first.afterObservation(look(), TimeScale.REAL_TIME, T0).conditions().get("Ready");
+
+    assertThat(ready.observed().message())
+        .isEqualTo("all running stages are processing their input; stage a: 2/2 workers ready, 1 outdated");
   }
 
   @Test

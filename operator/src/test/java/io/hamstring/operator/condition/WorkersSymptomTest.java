@@ -1,5 +1,6 @@
 package io.hamstring.operator.condition;
 
+import io.hamstring.operator.symptom.ConditionStatus;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,6 +66,31 @@ class WorkersSymptomTest {
     assertThat(
             WorkersSymptom.of(counted("1/1").withRolloutFailed("it fails; fix it"), T0).message())
         .startsWith("stage a: it fails; fix it (see ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2/2, FALSE", "1/2, TRUE"})
+  void adviceForAFailedRolloutEndsWithThatRollout(String step, ConditionStatus expected) {
+    var failed = WorkersSymptom.of(counted("2/2").withRolloutFailed("it fails; revert it"), T0);
+    var numbers = counted(step);
+    var fixed = new StageWorkerStatus("a", 2, numbers.ready(), 0, StagePhase.ROLLING_OUT, T0, "");
+    var times = DebounceTimes.of(SymptomType.WORKERS_NOT_READY, failed.reason(), TimeScale.REAL_TIME);
+
+    var condition =
+        new ReportedCondition(failed, T0)
+            .afterObservation(WorkersSymptom.of(fixed, List.of(), failed, T0), times, T0)
+            .observed();
+
+    assertThat(condition.status()).isEqualTo(expected);
+    assertThat(condition.message()).doesNotContain("revert");
+  }
+
+  @Test
+  void messageOfAFailedRolloutFollowsItsPlan() {
+    var failed = WorkersSymptom.of(counted("2/2").withRolloutFailed("it fails; revert it"), T0);
+    var retried = WorkersSymptom.of(counted("2/2").withRolloutFailed("it is retried; wait"), T0);
+
+    assertThat(failed.isOutdatedBy(retried)).isTrue();
   }
 
   private static String reasonWith(Report canary) {

@@ -1,5 +1,6 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.operator.telemetry.StageRollout;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -172,6 +173,7 @@ class SleepingWorkersTest {
         true,
         0,
         RolloutHistory.proven("v1"),
-        RolloutState.accepting("v1"));
+        RolloutState.accepting("v1"),
+        StageRollout.NONE);
   }
 }

@@ -1,5 +1,6 @@
 package io.hamstring.operator.status;
 
+import io.hamstring.operator.telemetry.StageRollout;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -279,7 +280,8 @@ class WaitingRecordsTest {
         true,
         0,
         RolloutHistory.proven("v1"),
-        RolloutState.accepting("v1"));
+        RolloutState.accepting("v1"),
+        StageRollout.NONE);
   }
 
   private String condition(String type) {

@@ -1,5 +1,6 @@
 package io.hamstring.cli.status;
 
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNullElse;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
@@ -86,8 +87,14 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
         : this;
   }
 
-  /** The part whose change is worth a new line of output, including the untested stages. */
-  String milestone() {
+  /**
+   * The part whose change is worth a new line of output, including the untested stages, and the
+   * stages whose trial starts or ends during a rollout.
+   */
+  String milestoneIn(HamstringPipeline pipeline) {
+    if (state.equals(RolloutSummary.ROLLING_OUT.id())) {
+      return state + stagesWith(pipeline, VersionState.ON_TRIAL.id()::equals);
+    }
     return outcome == Outcome.UNTESTED_ALLOWED ? detail : state;
   }
 
@@ -124,10 +131,14 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
   }
 
   private static List<String> unprovenStages(HamstringPipeline pipeline) {
+    return stagesWith(pipeline, state -> !state.equals(VersionState.PROVEN.id()));
+  }
+
+  private static List<String> stagesWith(HamstringPipeline pipeline, Predicate<String> versionState) {
     return Stream.ofNullable(pipeline.getStatus().stages)
         .flatMap(List::stream)
         .filter(stage -> stage.versionState != null)
-        .filter(stage -> !stage.versionState.equals(VersionState.PROVEN.id()))
+        .filter(stage -> versionState.test(stage.versionState))
         .map(stage -> stage.name)
         .toList();
   }

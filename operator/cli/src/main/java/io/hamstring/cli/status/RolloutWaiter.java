@@ -1,5 +1,7 @@
 package io.hamstring.cli.status;
 
+import io.hamstring.operator.symptom.SymptomType;
+import io.hamstring.operator.status.StatusConditions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.status.RolloutProgress.Outcome;
@@ -91,8 +93,11 @@ final class RolloutWaiter {
         printedStates.clear();
       }
       if (isTimedOut || readAt.compareTo(REACTION_TIME) >= 0) {
-        progress.forEach(this::printChange);
+        pipelines.stream()
+            .sorted(Comparator.comparing(RolloutWaiter::nameOf))
+            .forEach(pipeline -> printChange(pipeline, progress.get(nameOf(pipeline))));
         if (isKnown || isTimedOut) {
+          pipelines.forEach(this::printRejectedRecords);
           return worst;
         }
       }
@@ -130,10 +135,24 @@ final class RolloutWaiter {
         .toList();
   }
 
-  private void printChange(String pipeline, RolloutProgress progress) {
-    if (!progress.milestone().equals(printedStates.put(pipeline, progress.milestone()))) {
-      out.println(PrintableText.of(pipeline + ": " + progress.state() + ": " + progress.detail()));
+  private void printChange(HamstringPipeline pipeline, RolloutProgress progress) {
+    var milestone = progress.milestoneIn(pipeline);
+    if (!milestone.equals(printedStates.put(nameOf(pipeline), milestone))) {
+      print(pipeline, progress.state(), progress.detail());
     }
+  }
+
+  /** A trial does not fail on records that a stage drops as invalid, so the outcome hides them. */
+  private void printRejectedRecords(HamstringPipeline pipeline) {
+    var conditions = new StatusConditions(pipeline.getStatus());
+    var type = SymptomType.RECORDS_REJECTED.id();
+    if (conditions.isTrue(type)) {
+      print(pipeline, type, conditions.message(type));
+    }
+  }
+
+  private void print(HamstringPipeline pipeline, String state, String detail) {
+    out.println(PrintableText.of(nameOf(pipeline) + ": " + state + ": " + detail));
   }
 
   private static String uidOf(HamstringPipeline pipeline) {

@@ -1,5 +1,6 @@
 package io.hamstring.cli.status;
 
+import io.hamstring.api.v1alpha1.PipelineCondition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -145,6 +146,38 @@ class RolloutWaiterTest {
   void retriesAnUnavailableApiServerUntilTheTimeout() throws Exception {
     assertExit(4, 30, second -> duringOutage(second, 30));
     assertThatThrownBy(() -> await(second -> duringOutage(second, 90))).hasMessage("unavailable");
+  }
+
+  @Test
+  void printsRejectedRecordsAtTheEndAndKeepsTheExitCode() throws Exception {
+    var rejected = new PipelineCondition();
+    rejected.type = "RecordsRejected";
+    rejected.status = "True";
+    rejected.message = "stage a dropped 100 % of its records";
+    proven.getStatus().conditions.add(rejected);
+
+    assertExit(0, 5, second -> List.of(proven));
+
+    assertThat(printed.toString(UTF_8).lines())
+        .containsExactly(
+            "shop/pay: Proven: the rollout is complete",
+            "shop/pay: RecordsRejected: stage a dropped 100 % of its records");
+  }
+
+  @Test
+  void printsALineWhenATrialStartsOrEndsDuringARollout() throws Exception {
+    var onTrial = pipeline("OnTrial", "RolloutInProgress", "True", "False");
+    onTrial.getStatus().conditions.get(0).message = "canary trial running";
+    var replacing = pipeline("Proven", "RolloutInProgress", "True", "False");
+    replacing.getStatus().conditions.get(0).message = "1 outdated";
+
+    assertExit(0, 30, second -> List.of(second < 10 ? onTrial : second < 30 ? replacing : proven));
+
+    assertThat(printed.toString(UTF_8).lines())
+        .containsExactly(
+            "shop/pay: RollingOut: canary trial running",
+            "shop/pay: RollingOut: 1 outdated",
+            "shop/pay: Proven: the rollout is complete");
   }
 
   private List<HamstringPipeline> duringOutage(long second, int end) {

@@ -1,0 +1,82 @@
+package io.hamstring.operator.stage;
+
+import java.util.Set;
+import io.hamstring.operator.telemetry.StartProblem;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerRole;
+import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StagePod;
+import io.hamstring.operator.telemetry.StageRollout;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds out for the status whether a trial or a retrial is running. It decides nothing. */
+record TrialProgress(PlanningContext context) {
+
+  /**
+   * Shorter than a canary's backoff after a failure. A commit within this time therefore belongs to
+   * the current attempt, and a failure within this time has not been followed by a retrial.
+   */
+  private static final Duration RECENT = Duration.ofSeconds(30);
+
+  private static final Set<StagePhase> WITHOUT_PROBLEM =
+ Set.of(StagePhase.RUNNING, StagePhase.QUEUED, StagePhase.ROLLING_OUT, StagePhase.ON_TRIAL);
+
+  /** The progress of a stage in this phase. */
+  StageRollout in(StagePhase phase) {
+    if (!WITHOUT_PROBLEM.contains(phase)) {
+      return StageRollout.NONE;
+    }
+    var live = context.live();
+    boolean isOnTrial =
+        context.history().state() == VersionState.ON_TRIAL
+            && !context.hasSpecFailed()
+            && live.podsOf(context.wanted()).allMatch(pod -> pod.problem().filter(TrialProgress::isError).isEmpty());
+    return new StageRollout(
+        live.podsOf(context.wanted()).map(StagePod::name).collect(Collectors.toSet()),
+        live.podsOtherThan(context.wanted()).count(),
+        isOnTrial ? Optional.of(terms().duration()) : Optional.empty());
+  }
+
+  private static boolean isError(StartProblem problem) {
+    return problem.kind() != StartProblem.Kind.SLOW;
+  }
+
+  /** The terms of the retrial in which a canary is processing records, if there is one. */
+  Optional<TrialTerms> runningRetrial() {
+    if (context.history().state() != VersionState.FAILED
+        || !context.hasFailedOnRecords()
+        || context.isFailureFinal()) {
+      return Optional.empty();
+    }
+    // A canary without other workers keeps its partitions while it fails.
+    if (terms().isAlone() && new WorkerEvidence(context.live(), context.wanted()).isFailing()) {
+      return Optional.empty();
+    }
+    return context.live().podsOf(context.wanted()).flatMap(pod -> pod.report().stream())
+        .filter(this::isRetrying)
+        .findAny()
+        .map(canary -> terms());
+  }
+
+  private boolean isRetrying(WorkerReport report) {
+    var recently = context.now().minus(RECENT);
+    return report.diagnostics().awaitsProof()
+        && report.role() == WorkerRole.ACTIVE
+        && report.recovery() == null
+        && report.lastCommitAt() != null
+        && report.lastCommitAt().isAfter(recently)
+        && report
+            .diagnostics()
+            .problem(WorkerProblem.Kind.TRIAL_FAILED)
+            .map(WorkerProblem::since)
+            .filter(recently::isBefore)
+            .isEmpty();
+  }
+
+  private TrialTerms terms() {
+    return new TrialTerms(context, context.history().trial());
+  }
+}

@@ -1,0 +1,93 @@
+package io.hamstring.operator.symptom;
+
+import io.hamstring.contract.report.WaitKind;
+import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
+import io.hamstring.operator.telemetry.ObservationWindow;
+import io.hamstring.operator.telemetry.StageRollout;
+import io.hamstring.operator.telemetry.SymptomThresholds;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/**
+ * What a running or recent rollout explains about the failing records of a stage. The polls alone
+ * do not show this.
+ *
+ * @param suspect the edit after which the stage's invalid records began, or would begin now
+ * @param recentCanaries the pods that were on trial a few seconds ago
+ */
+public record RolloutEvidence(
+    StageRollout progress, Optional<Edit> suspect, Set<String> recentCanaries) {
+
+  /**
+   * An edit of the spec that created a version of a stage.
+   *
+   * @param rollingAt the latest time at which its rollout was running
+   */
+  public record Edit(String stage, String version, Instant rollingAt) {}
+
+  /** Returns the symptoms without the alerts and the advice that the rollout contradicts. */
+  public Map<SymptomType, ObservedCondition> applyTo(
+      Map<SymptomType, ObservedCondition> found,
+      MonitoredStage stage,
+      ObservationWindow window,
+      SymptomThresholds thresholds,
+      Instant now,
+      Map<SymptomType, ObservedCondition> active) {
+    var evidence = new StageEvidence(stage, window, thresholds, now, active);
+    var symptoms = new EnumMap<>(found);
+    if (has(found, ProblemReason.INVALID_RECORDS) && suspect.isPresent()) {
+      RecordRules.invalidRecords(evidence, suspect)
+          .ifPresent(alert -> symptoms.put(SymptomType.RECORDS_REJECTED, alert));
+    }
+    if (!has(found, ProblemReason.PARTITION_BLOCKED)) {
+      return symptoms;
+    }
+    var blocked = evidence.partitionsWaitingFor(SymptomType.POISON_RECORDS);
+    if (all(blocked, evidence, this::isLeftFromTrial)) {
+      for (var type : List.of(SymptomType.POISON_RECORDS, SymptomType.INPUT_WITHOUT_OUTPUT)) {
+        if (!active.containsKey(type) && found.get(type).status() == ConditionStatus.TRUE) {
+          symptoms.put(type, type.healthy().keepingEarlier());
+        }
+      }
+    } else if (all(blocked, evidence, (owner, partition) -> progress.replaces(owner.pod()))) {
+      symptoms.put(
+          SymptomType.POISON_RECORDS,
+          RecordRules.blockedInReplacedWorker(evidence, blocked)
+              .waitingAt(found.get(SymptomType.POISON_RECORDS).records()));
+    }
+    return symptoms;
+  }
+
+  private static boolean has(Map<SymptomType, ObservedCondition> found, ProblemReason reason) {
+    var condition = found.get(reason.type());
+    return condition != null && condition.reason().equals(reason.id());
+  }
+
+  /** A tolerated record keeps its partition blocked until its first retry after the trial. */
+  private boolean isLeftFromTrial(WorkerReport owner, PartitionReport partition) {
+    return recentCanaries.contains(owner.pod())
+        && !owner.diagnostics().awaitsProof()
+        && WaitKind.of(partition.waiting()) == WaitKind.BAD_RECORD;
+  }
+
+  /** Whether there are blocked partitions, and each passes the test together with its worker. */
+  private static boolean all(
+      List<PartitionReport> blocked,
+      StageEvidence evidence,
+      BiPredicate<WorkerReport, PartitionReport> test) {
+    return !blocked.isEmpty()
+        && evidence.freshReports().stream()
+            .allMatch(
+                owner ->
+                    owner.partitions().stream()
+                        .filter(blocked::contains)
+                        .allMatch(partition -> test.test(owner, partition)));
+  }
+}
