@@ -47,7 +47,10 @@ public final class WorkersSymptom {
    * the advice for a failed rollout is replaced as soon as that rollout is over.
    */
   public static ObservedCondition of(
-      StageWorkerStatus workers, List<WorkerObservation> polled, ObservedCondition active, Instant now) {
+      StageWorkerStatus workers,
+      List<WorkerObservation> polled,
+      ObservedCondition active,
+      Instant now) {
     var found = of(workers, polled, now);
     boolean wasAboutRollout = active != null && isAboutRollout(active.reason());
     return wasAboutRollout && found.keepsEarlier() ? missing(workers) : found;
@@ -68,7 +71,9 @@ public final class WorkersSymptom {
               default -> ProblemReason.PODS_NOT_READY;
             },
             // The detail of a failed rollout changes with its retrials.
-            workers.phase() == StagePhase.ROLLOUT_FAILED ? workers.detail().hashCode() : Math.max(1, workers.wanted() - workers.ready()),
+            workers.phase() == StagePhase.ROLLOUT_FAILED
+                ? workers.detail().hashCode()
+                : Math.max(1, workers.wanted() - workers.ready()),
             "stage "
                 + workers.describe()
                 + (workers.detail().isEmpty()

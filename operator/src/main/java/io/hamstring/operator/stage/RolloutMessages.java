@@ -58,11 +58,13 @@ final class RolloutMessages {
         switch (terms.verdict()) {
           case CONFIRMED -> "one failure on a valid record can have a temporary cause";
           case EXCUSED -> "the old workers discarded records too, so that record may be bad";
-          case PENDING, INCONCLUSIVE, UNAVAILABLE -> "it is not known whether the version is at fault";
+          case PENDING, INCONCLUSIVE, UNAVAILABLE ->
+              "it is not known whether the version is at fault";
         };
     return ("%s. The rollout changed %s. A retrial is running, because %s. The version is proven"
             + " after at least %s of processing without failures; wait for the result")
-        .formatted(failure.reason(), failure.change(), why, DurationFormat.format(terms.duration()));
+        .formatted(
+            failure.reason(), failure.change(), why, DurationFormat.format(terms.duration()));
   }
 
   /** The rest of the message, with the action after its semicolon. */

@@ -1,15 +1,15 @@
 package io.hamstring.operator.stage;
 
-import java.util.Set;
-import io.hamstring.operator.telemetry.StartProblem;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StageRollout;
+import io.hamstring.operator.telemetry.StartProblem;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds out for the status whether a trial or a retrial is running. It decides nothing. */
@@ -22,7 +22,7 @@ record TrialProgress(PlanningContext context) {
   private static final Duration RECENT = Duration.ofSeconds(30);
 
   private static final Set<StagePhase> WITHOUT_PROBLEM =
- Set.of(StagePhase.RUNNING, StagePhase.QUEUED, StagePhase.ROLLING_OUT, StagePhase.ON_TRIAL);
+      Set.of(StagePhase.RUNNING, StagePhase.QUEUED, StagePhase.ROLLING_OUT, StagePhase.ON_TRIAL);
 
   /** The progress of a stage in this phase. */
   StageRollout in(StagePhase phase) {
@@ -33,7 +33,8 @@ record TrialProgress(PlanningContext context) {
     boolean isOnTrial =
         context.history().state() == VersionState.ON_TRIAL
             && !context.hasSpecFailed()
-            && live.podsOf(context.wanted()).allMatch(pod -> pod.problem().filter(TrialProgress::isError).isEmpty());
+            && live.podsOf(context.wanted())
+                .allMatch(pod -> pod.problem().filter(TrialProgress::isError).isEmpty());
     return new StageRollout(
         live.podsOf(context.wanted()).map(StagePod::name).collect(Collectors.toSet()),
         live.podsOtherThan(context.wanted()).count(),
@@ -55,7 +56,10 @@ record TrialProgress(PlanningContext context) {
     if (terms().isAlone() && new WorkerEvidence(context.live(), context.wanted()).isFailing()) {
       return Optional.empty();
     }
-    return context.live().podsOf(context.wanted()).flatMap(pod -> pod.report().stream())
+    return context
+        .live()
+        .podsOf(context.wanted())
+        .flatMap(pod -> pod.report().stream())
         .filter(this::isRetrying)
         .findAny()
         .map(canary -> terms());

@@ -1,6 +1,5 @@
 package io.hamstring.operator.stage;
 
-import java.time.Duration;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
@@ -10,6 +9,7 @@ import io.hamstring.contract.report.Verdict;
 import io.hamstring.operator.stage.RolloutHistory.Trial;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StagePod;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -87,7 +87,9 @@ public record RecentRollouts(
       suspect.ifPresent(edit -> suspected.put(stage.name(), edit));
     }
     var onTrial = new HashMap<>(canaries);
-    reports.filter(one -> one.diagnostics().awaitsProof()).forEach(one -> onTrial.put(one.pod(), now));
+    reports
+        .filter(one -> one.diagnostics().awaitsProof())
+        .forEach(one -> onTrial.put(one.pod(), now));
     onTrial.values().removeIf(seen -> seen.plus(CATCH_UP_TIME).isBefore(now));
     return new RecentRollouts(
         generation, versions, Map.copyOf(recent), Map.copyOf(suspected), Map.copyOf(onTrial));
@@ -111,12 +113,13 @@ public record RecentRollouts(
     }
     return stages.stream()
         .filter(other -> recent.containsKey(other.name()))
-        .filter(other -> !Collections.disjoint(other.settings().stage().outputs(), stage.inputTopics()))
+        .filter(other -> !Collections.disjoint(other.outputTopics(), stage.inputTopics()))
         .map(other -> recent.get(other.name()))
         .max(Comparator.comparing(Edit::rollingAt));
   }
 
   RolloutEvidence evidenceOf(String stage, StageRollout progress) {
-    return new RolloutEvidence(progress, Optional.ofNullable(suspects.get(stage)), canaries.keySet());
+    return new RolloutEvidence(
+        progress, Optional.ofNullable(suspects.get(stage)), canaries.keySet());
   }
 }

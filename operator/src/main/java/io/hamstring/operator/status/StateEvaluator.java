@@ -1,7 +1,5 @@
 package io.hamstring.operator.status;
 
-import io.hamstring.operator.symptom.RolloutEvidence;
-import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
@@ -18,6 +16,7 @@ import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
 import io.hamstring.operator.symptom.ExternalStopRule;
 import io.hamstring.operator.symptom.ObservedCondition;
+import io.hamstring.operator.symptom.RolloutEvidence;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
@@ -26,6 +25,7 @@ import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.TelemetryConfig;
@@ -91,7 +91,8 @@ public final class StateEvaluator {
             ? PersistedState.conditionsIn(written.status(), names)
             : before.conditions(),
         written,
-        (before == null ? RecentRollouts.NONE : before.rollouts()).afterReconcile(outcome.generation(), plans, now),
+        (before == null ? RecentRollouts.NONE : before.rollouts())
+            .afterReconcile(outcome.generation(), plans, now),
         now);
   }
 
@@ -137,7 +138,14 @@ public final class StateEvaluator {
       }
     }
     return observe(
-        before.outcome(), workers, plans, scaling, before.conditions(), before.written(), before.rollouts(), now);
+        before.outcome(),
+        workers,
+        plans,
+        scaling,
+        before.conditions(),
+        before.written(),
+        before.rollouts(),
+        now);
   }
 
   /** Whether the stage has zero replicas although its plan does not stop it. */
@@ -230,7 +238,8 @@ public final class StateEvaluator {
             workers ->
                 workers.phase() == StagePhase.DRAINING
                     ? draining(pipeline, workers)
-                    : withPlan(workers, plans.get(workers.stage())).withRollout(rolloutOf(plans.get(workers.stage()))))
+                    : withPlan(workers, plans.get(workers.stage()))
+                        .withRollout(rolloutOf(plans.get(workers.stage()))))
         .toList();
   }
 
@@ -316,9 +325,10 @@ public final class StateEvaluator {
     if (workers.isStopped()) {
       return SymptomEvaluator.evaluateWithoutWorkers(stage, window, thresholds, now);
     }
-    var found = workers.isAsleep()
-        ? SymptomEvaluator.evaluateAsleep(stage, window, thresholds, now, active)
-        : SymptomEvaluator.evaluate(stage, window, thresholds, now, active);
+    var found =
+        workers.isAsleep()
+            ? SymptomEvaluator.evaluateAsleep(stage, window, thresholds, now, active)
+            : SymptomEvaluator.evaluate(stage, window, thresholds, now, active);
     return rollout.applyTo(found, stage, window, thresholds, now, active);
   }
 
@@ -346,7 +356,8 @@ public final class StateEvaluator {
         history.flatMap(
             window ->
                 ErrorBoundary.attempt(
-                    key, () -> evaluate(workers, rollout, monitored, window, thresholds, now, active)));
+                    key,
+                    () -> evaluate(workers, rollout, monitored, window, thresholds, now, active)));
     if (workers.isStopped()) {
       var symptoms = evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
       if (isStoppedExternally) {
@@ -370,7 +381,9 @@ public final class StateEvaluator {
             .of(key.stage(stage.name()))
             .map(window -> window.latest().workers())
             .orElse(List.of());
-    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, polled, active.get(SymptomType.WORKERS_NOT_READY), now));
+    symptoms.put(
+        SymptomType.WORKERS_NOT_READY,
+        WorkersSymptom.of(workers, polled, active.get(SymptomType.WORKERS_NOT_READY), now));
     return symptoms;
   }
 }

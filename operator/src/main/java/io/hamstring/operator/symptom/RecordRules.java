@@ -1,7 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.operator.symptom.RolloutEvidence.Edit;
-import java.util.function.Function;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.SinkFailure;
 import io.hamstring.contract.report.WaitCause;
@@ -9,6 +7,7 @@ import io.hamstring.contract.report.WaitKind;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.operator.symptom.RolloutEvidence.Edit;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.WorkerObservation;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Symptoms of records that a stage rejects or cannot process. */
 final class RecordRules {
@@ -47,7 +47,8 @@ final class RecordRules {
   static ObservedCondition poisonRecords(StageEvidence evidence) {
     var blocked = evidence.partitionsWaitingFor(SymptomType.POISON_RECORDS);
     if (!blocked.isEmpty()) {
-      return blockedAlert(evidence, blocked, oldest -> remedy(evidence, oldest)).waitingAt(WaitingRecord.in(blocked.stream()));
+      return blockedAlert(evidence, blocked, oldest -> remedy(evidence, oldest))
+          .waitingAt(WaitingRecord.in(blocked.stream()));
     }
     var window = evidence.thresholds().recordWindow();
     var recent = evidence.countersWithin(window);
@@ -138,7 +139,9 @@ final class RecordRules {
   }
 
   private static ObservedCondition blockedAlert(
-      StageEvidence evidence, List<PartitionReport> blocked, Function<PartitionReport, String> remedy) {
+      StageEvidence evidence,
+      List<PartitionReport> blocked,
+      Function<PartitionReport, String> remedy) {
     var oldest =
         blocked.stream()
             .min(Comparator.comparing(partition -> partition.waiting().since()))
@@ -172,10 +175,13 @@ final class RecordRules {
   }
 
   static ObservedCondition recordsRejected(StageEvidence evidence) {
-    return DatabaseRules.leftOut(evidence).or(() -> invalidRecords(evidence, Optional.empty())).orElseGet(() -> evidence.healthyIfAllReported(SymptomType.RECORDS_REJECTED));
+    return DatabaseRules.leftOut(evidence)
+        .or(() -> invalidRecords(evidence, Optional.empty()))
+        .orElseGet(() -> evidence.healthyIfAllReported(SymptomType.RECORDS_REJECTED));
   }
 
-  static Optional<ObservedCondition> invalidRecords(StageEvidence evidence, Optional<Edit> suspect) {
+  static Optional<ObservedCondition> invalidRecords(
+      StageEvidence evidence, Optional<Edit> suspect) {
     var window = evidence.thresholds().recordWindow();
     var recent = evidence.countersWithin(window);
     var percent = 100 * recent.invalidRecords() / Math.max(1, recent.recordsIn());
@@ -188,7 +194,10 @@ final class RecordRules {
             recent.invalidRecords(),
             "stage %s%s dropped %s %% of its records in the last %s as invalid%s; %s",
             suspect
-                .map(edit -> ": after the edit that created version %s of stage %s, the stage".formatted(edit.version(), edit.stage()))
+                .map(
+                    edit ->
+                        ": after the edit that created version %s of stage %s, the stage"
+                            .formatted(edit.version(), edit.stage()))
                 .orElse(""),
             percent,
             StageEvidence.text(window),

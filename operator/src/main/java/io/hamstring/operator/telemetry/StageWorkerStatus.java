@@ -39,7 +39,17 @@ public record StageWorkerStatus(
       String detail,
       boolean isOnlyWaiting,
       List<Instant> addedAt) {
-    this(stage, wanted, ready, standby, phase, progressedAt, detail, isOnlyWaiting, addedAt, StageRollout.NONE);
+    this(
+        stage,
+        wanted,
+        ready,
+        standby,
+        phase,
+        progressedAt,
+        detail,
+        isOnlyWaiting,
+        addedAt,
+        StageRollout.NONE);
   }
 
   /** The status of a stage that no scale-up excuses. */
@@ -147,7 +157,16 @@ public record StageWorkerStatus(
   /** Returns a copy with the progress of the stage's rollout. */
   public StageWorkerStatus withRollout(StageRollout progress) {
     return new StageWorkerStatus(
-        stage, wanted, ready, standby, phase, progressedAt, detail, isOnlyWaiting, addedAt, progress);
+        stage,
+        wanted,
+        ready,
+        standby,
+        phase,
+        progressedAt,
+        detail,
+        isOnlyWaiting,
+        addedAt,
+        progress);
   }
 
   /** Whether enough workers are ready: one of several, or a quarter of many, may be missing. */

@@ -1,7 +1,5 @@
 package io.hamstring.operator.condition;
 
-import io.hamstring.operator.telemetry.StageRollout;
-import java.util.Set;
 import static io.hamstring.operator.symptom.ConditionStatus.FALSE;
 import static io.hamstring.operator.symptom.ConditionStatus.TRUE;
 import static io.hamstring.operator.symptom.ConditionStatus.UNKNOWN;
@@ -14,6 +12,7 @@ import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TimeScale;
 import java.time.Instant;
@@ -21,6 +20,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -328,12 +328,14 @@ class PipelineConditionsTest {
   void readySaysHowManyWorkersAnUpgradeHasYetToReplace() {
     var first = PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
     var rolling = new StageWorkerStatus("a", 2, 2, 0, StagePhase.ROLLING_OUT, T0, "");
-    workers = List.of(rolling.withRollout(new StageRollout(Set.of("new"), 1, Optional.empty())), up("b"));
+    workers =
+        List.of(rolling.withRollout(new StageRollout(Set.of("new"), 1, Optional.empty())), up("b"));
 
     var ready = first.afterObservation(look(), TimeScale.REAL_TIME, T0).conditions().get("Ready");
 
     assertThat(ready.observed().message())
-        .isEqualTo("all running stages are processing their input; stage a: 2/2 workers ready, 1 outdated");
+        .isEqualTo(
+            "all running stages are processing their input; stage a: 2/2 workers ready, 1 outdated");
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.hamstring.operator.condition;
 
-import io.hamstring.operator.symptom.ConditionStatus;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.StageObservations.Report;
@@ -74,7 +74,8 @@ class WorkersSymptomTest {
     var failed = WorkersSymptom.of(counted("2/2").withRolloutFailed("it fails; revert it"), T0);
     var numbers = counted(step);
     var fixed = new StageWorkerStatus("a", 2, numbers.ready(), 0, StagePhase.ROLLING_OUT, T0, "");
-    var times = DebounceTimes.of(SymptomType.WORKERS_NOT_READY, failed.reason(), TimeScale.REAL_TIME);
+    var times =
+        DebounceTimes.of(SymptomType.WORKERS_NOT_READY, failed.reason(), TimeScale.REAL_TIME);
 
     var condition =
         new ReportedCondition(failed, T0)

@@ -1,10 +1,11 @@
 package io.hamstring.operator.status;
 
-import io.hamstring.operator.telemetry.StageRollout;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
@@ -17,30 +18,30 @@ import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.stage.RolloutHistory;
 import io.hamstring.operator.stage.StagePlan;
+import io.hamstring.operator.stage.VersionState;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.TimeScale;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import io.hamstring.contract.report.RolloutState.Baseline;
-import io.hamstring.operator.stage.VersionState;
 
 /** Follows what conditions about failing records say around a rollout, in simulated time. */
 class RolloutAdviceTest {
@@ -57,7 +58,8 @@ class RolloutAdviceTest {
       new StateEvaluator(
           store, null, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
   private final Map<String, StagePlan> plans =
-      new HashMap<>(Map.of("a", proven("v1", StageRollout.NONE), "b", proven("v1", StageRollout.NONE)));
+      new HashMap<>(
+          Map.of("a", proven("v1", StageRollout.NONE), "b", proven("v1", StageRollout.NONE)));
   private final List<StageWorkerStatus> workers =
       Stream.of("a", "b")
           .map(name -> new StageWorkerStatus(name, 1, 1, 0, StagePhase.RUNNING, T0, ""))
@@ -112,7 +114,12 @@ class RolloutAdviceTest {
     plans.put("b", proven("v2", StageRollout.NONE));
     state =
         new PipelineState(
-            state.outcome(), workers, plans, ScalingPlan.NONE, state.conditions(), null,
+            state.outcome(),
+            workers,
+            plans,
+            ScalingPlan.NONE,
+            state.conditions(),
+            null,
             state.rollouts().afterReconcile(generation, plans, T0));
     run(seconds);
     dropsRecords = true;
@@ -182,6 +189,13 @@ class RolloutAdviceTest {
               .partition(0, committed, 90)
               .worker(worker.apply(report).report())
               .build());
+      store.record(
+          key.stage("a"),
+          Duration.ofMinutes(10),
+          StageObservations.at(second)
+              .partition(0, 1, 1)
+              .worker(Report.of("a-0", 1).report())
+              .build());
       state = evaluator.afterPoll(state, workers, plans, ScalingPlan.NONE, T0.plusSeconds(second));
     }
   }
@@ -201,8 +215,17 @@ class RolloutAdviceTest {
   private static StagePlan plan(
       StagePhase phase, String version, RolloutHistory history, StageRollout progress) {
     return new StagePlan(
-        phase, "", phase, version, new Replicas(1, false, OptionalInt.empty()),
-        Strategy.START_FIRST, true, 0, history, RolloutState.accepting(history.proven()), progress);
+        phase,
+        "",
+        phase,
+        version,
+        new Replicas(1, false, OptionalInt.empty()),
+        Strategy.START_FIRST,
+        true,
+        0,
+        history,
+        RolloutState.accepting(history.proven()),
+        progress);
   }
 
   private String condition(String type) {

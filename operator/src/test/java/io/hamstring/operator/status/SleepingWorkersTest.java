@@ -1,6 +1,5 @@
 package io.hamstring.operator.status;
 
-import io.hamstring.operator.telemetry.StageRollout;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +29,7 @@ import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.TelemetryConfig;

@@ -1,6 +1,5 @@
 package io.hamstring.cli.status;
 
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNullElse;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
@@ -9,6 +8,7 @@ import io.hamstring.operator.stage.VersionState;
 import io.hamstring.operator.status.RolloutSummary;
 import io.hamstring.operator.status.StatusConditions;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -134,7 +134,8 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
     return stagesWith(pipeline, state -> !state.equals(VersionState.PROVEN.id()));
   }
 
-  private static List<String> stagesWith(HamstringPipeline pipeline, Predicate<String> versionState) {
+  private static List<String> stagesWith(
+      HamstringPipeline pipeline, Predicate<String> versionState) {
     return Stream.ofNullable(pipeline.getStatus().stages)
         .flatMap(List::stream)
         .filter(stage -> stage.versionState != null)

@@ -1,13 +1,13 @@
 package io.hamstring.cli.status;
 
-import io.hamstring.operator.symptom.SymptomType;
-import io.hamstring.operator.status.StatusConditions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.status.RolloutProgress.Outcome;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.resources.ApiErrors;
+import io.hamstring.operator.status.StatusConditions;
+import io.hamstring.operator.symptom.SymptomType;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

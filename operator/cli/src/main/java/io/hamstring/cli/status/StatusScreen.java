@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -223,13 +224,35 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
 
   private Stream<String> describe(PipelineCondition problem) {
     var message = requireNonNullElse(problem.message, "");
-    var heading = "%s, for %s".formatted(title(problem), age(problem.lastTransitionTime));
+    var heading = title(problem) + ", " + durationOf(problem);
     var parts = OTHER_STAGES.split(message, 2);
     var others = Stream.of(parts).skip(1);
     // The message of Ready lists stages, and has no remedy.
     var first =
         problem.type.equals("Ready") ? Stream.of(parts[0]) : MessageLines.of(parts[0]).stream();
     return Stream.concat(Stream.of(heading), Stream.concat(first, others).map("  "::concat));
+  }
+
+  /**
+   * A condition's time is that of its status, and {@code Ready} and {@code Healthy} keep their
+   * status while one reason follows another. The time of a rollout is in {@code Progressing}.
+   */
+  private String durationOf(PipelineCondition problem) {
+    var age = age(problem.lastTransitionTime);
+    if (!problem.type.equals("Ready") && !problem.type.equals("Healthy")) {
+      return "for " + age;
+    }
+    var state =
+        "Unknown".equals(problem.status)
+            ? "unknown"
+            : "not " + problem.type.toLowerCase(Locale.ROOT);
+    return condition("Progressing")
+        .filter(progressing -> Objects.equals(progressing.reason, problem.reason))
+        .filter(progressing -> "True".equals(progressing.status))
+        .map(progressing -> age(progressing.lastTransitionTime))
+        .filter(ofRollout -> !ofRollout.equals(age))
+        .map(ofRollout -> "for %s (%s for %s)".formatted(ofRollout, state, age))
+        .orElse(state + " for " + age);
   }
 
   /** The words under which the runbook explains a problem. */

@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusScreenTest {
 
@@ -127,6 +129,24 @@ class StatusScreenTest {
     assertThat(screen)
         .contains("a fails\n    and 1 other stage: b", "a: 0/1; b: 0/1")
         .doesNotContain("->");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, for 20s (not ready for 95s)", "95, not ready for 95s"})
+  void aRolloutDoesNotGetTheAgeOfAnEarlierProblem(int rolloutSeconds, String expected) {
+    var screen =
+        screen(
+            """
+            metadata: {name: p, namespace: security, generation: 1}
+            spec: {stages: []}
+            status:
+              conditions:
+                - {type: Ready, status: "False", reason: RolloutInProgress, lastTransitionTime: "%s"}
+                - {type: Progressing, status: "True", reason: RolloutInProgress, lastTransitionTime: "%s"}
+            """
+                .formatted(NOW.minusSeconds(95), NOW.minusSeconds(rolloutSeconds)));
+
+    assertThat(screen).contains("RolloutInProgress, " + expected);
   }
 
   @Test
