@@ -1,5 +1,7 @@
 package io.hamstring.operator.spec;
 
+import io.hamstring.contract.UrlPasswords;
+
 /**
  * A validation error or warning. Only {@link #message} joins its parts into text.
  *
@@ -21,8 +23,7 @@ public record SpecProblem(SpecField field, String fault, String remedy) {
   }
 
   public String message() {
-    return (field.path().isEmpty() ? "" : field + ": ")
-        + fault
-        + (remedy.isEmpty() ? "" : "; " + remedy);
+    return UrlPasswords.hide(
+        (field.path().isEmpty() ? "" : field + ": ") + fault + (remedy.isEmpty() ? "" : "; " + remedy));
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.operator.stage;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.UrlPasswords;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
@@ -100,7 +101,7 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   private static String shortened(String reported) {
-    var detail = PrintableText.of(reported);
+    var detail = PrintableText.of(UrlPasswords.hide(reported));
     return detail.codePointCount(0, detail.length()) <= MAX_DETAIL
         ? detail
         : detail.substring(0, detail.offsetByCodePoints(0, MAX_DETAIL)) + "...";

@@ -12,6 +12,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.UrlPasswords;
 import io.hamstring.operator.condition.SummaryNames;
 import io.hamstring.operator.fencing.AdminCallResult;
 import io.hamstring.operator.fencing.FencingTask;
@@ -354,7 +355,7 @@ public record EventRecorder(KubernetesClient client, Clock clock) {
                 .build())
         .withType(type)
         .withReason(reason)
-        .withMessage(shortened(PrintableText.of(message)))
+        .withMessage(shortened(PrintableText.of(UrlPasswords.hide(message))))
         .withFirstTimestamp(at)
         .withLastTimestamp(at)
         .withCount(1)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.UrlPasswords;
 import io.hamstring.operator.telemetry.Runbook;
 import java.time.Instant;
 import java.util.Comparator;
@@ -55,7 +56,7 @@ public record ObservedCondition(
 
   public ObservedCondition {
     // Messages quote errors of stages, and these may quote records.
-    message = message == null ? null : PrintableText.of(message);
+    message = message == null ? null : PrintableText.of(UrlPasswords.hide(message));
     endedReasons = endedReasons == null ? Set.of() : endedReasons;
     records = records == null ? List.of() : records;
   }

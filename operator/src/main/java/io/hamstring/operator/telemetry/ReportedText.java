@@ -1,6 +1,7 @@
 package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.PrintableText;
+import io.hamstring.contract.UrlPasswords;
 
 /** Limits the texts of workers and brokers, so that they fit into the memory and the status. */
 public final class ReportedText {
@@ -11,7 +12,7 @@ public final class ReportedText {
 
   /** The text as one printable line, or its beginning if it is too long. */
   public static String shortened(String reported) {
-    var text = PrintableText.of(reported);
+    var text = PrintableText.of(UrlPasswords.hide(reported));
     return text.codePointCount(0, text.length()) <= MAX_CHARACTERS
         ? text
         : text.substring(0, text.offsetByCodePoints(0, MAX_CHARACTERS)) + "...";

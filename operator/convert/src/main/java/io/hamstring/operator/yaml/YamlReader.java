@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.hamstring.contract.UrlPasswords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ public final class YamlReader {
                   () ->
                       (e.getProblemMark().getLine() + 1)
                           + ": "
-                          + explain(e, SECRET.matcher(text).find()));
+                          + explain(e, SECRET.matcher(text).find() || UrlPasswords.occurIn(text)));
       throw new IOException(file + " is not valid YAML: line " + reason, e);
     } catch (YAMLException e) {
       throw new IOException(file + " is not valid YAML: " + e.getMessage(), e);
@@ -124,7 +125,7 @@ public final class YamlReader {
     return documents;
   }
 
-  /** Messages end up in the logs of CI, so they quote nothing of a file with a Secret. */
+  /** Messages end up in the logs of CI, so they quote nothing of a file with a Secret or a password. */
   private static String explain(MarkedYAMLException error, boolean hasSecret) {
     var problem = String.valueOf(error.getProblem());
     if (!hasSecret) {

@@ -1,5 +1,7 @@
 package io.hamstring.contract.settings;
 
+import io.hamstring.contract.UrlPasswords;
+
 /**
  * An invalid setting of a worker or a stage.
  *
@@ -13,6 +15,6 @@ public record SettingProblem(String path, String description) {
   }
 
   public String message() {
-    return path + ": " + description;
+    return UrlPasswords.hide(path + ": " + description);
   }
 }

@@ -1,0 +1,35 @@
+package io.hamstring.contract;
+
+import java.util.regex.Pattern;
+
+/** Hides the credentials of URLs in messages, which end up in logs, Events and the status. */
+public final class UrlPasswords {
+
+  /**
+   * The text between the scheme and the last {@code @}. Users rarely escape a password, so after a
+   * colon any character can follow, unless that colon precedes a port. Without a scheme, only a
+   * quoted value counts. The repetitions are bounded to keep the search linear.
+   */
+  private static final Pattern LOGIN =
+      Pattern.compile(
+          "(?<=://)[^\\s/:\\[\"]{0,256}+:(?!\\s|\\d{1,5}[/?#,;:)\"'\\s])"
+              + "(?:[^\\s]{0,2048}|[^\"'\\n;]{0,64})(?=@)"
+              + "|(?<=://)[^\\s/:?#\"]{1,2048}(?=@)"
+              + "|(?<=[\"'])[^\\s/:\"']{1,256}+:(?!//)[^\\s\"']{1,256}(?=@(?!sha256:))");
+
+  private static final Pattern PARAMETER =
+      Pattern.compile("(?i)([?&;][\\w.-]{0,32}(?:password|pwd|secret|token)=)[^\\s&;\"']++");
+
+  private UrlPasswords() {}
+
+  /** Replaces each URL's login, and each parameter such as {@code password}, with asterisks. */
+  public static String hide(String text) {
+    var withoutLogins = text.contains("@") ? LOGIN.matcher(text).replaceAll("***") : text;
+    return PARAMETER.matcher(withoutLogins).replaceAll("$1***");
+  }
+
+  /** Whether {@link #hide} would change the text. */
+  public static boolean occurIn(String text) {
+    return !hide(text).equals(text);
+  }
+}
