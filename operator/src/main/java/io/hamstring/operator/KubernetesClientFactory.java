@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.AsyncBody.Consumer;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -43,6 +44,12 @@ public final class KubernetesClientFactory {
 
   /** The same, and {@code observer} sees each of its requests. */
   static KubernetesClient create(Config config, Interceptor observer) {
+    return createWith(config, http -> http.addOrReplaceInterceptor("observer", observer));
+  }
+
+  /** The same, with HTTP settings that override those of {@code config}. */
+  public static KubernetesClient createWith(
+      Config config, java.util.function.Consumer<HttpClient.Builder> httpSettings) {
     var adapted =
         new ConfigBuilder(config)
             // HTTP/2 sends all calls over one connection. If that connection is dead, all calls
@@ -61,8 +68,7 @@ public final class KubernetesClientFactory {
         .withKubernetesSerialization(new ApiSerialization())
         .withHttpClientBuilderConsumer(
             http ->
-                http.addOrReplaceInterceptor("workarounds", new Workarounds())
-                    .addOrReplaceInterceptor("observer", observer))
+                httpSettings.accept(http.addOrReplaceInterceptor("workarounds", new Workarounds())))
         .build();
   }
 

@@ -1,19 +1,16 @@
 package io.hamstring.cli.cluster;
 
-import com.google.common.base.Throwables;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.PrintableText;
-import io.hamstring.operator.KubernetesClientFactory;
+import io.hamstring.contract.UrlPasswords;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.HttpURLConnection;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,6 +25,9 @@ public final class ClusterOptions {
 
   private final Map<String, String> variables;
   private final Redirect pluginMessages;
+
+  /** Null until a task runs. */
+  private Connection connection;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -82,14 +82,15 @@ public final class ClusterOptions {
   /** Runs the task with a client. After a failure, it prints the cause and returns 1. */
   public int run(Task task) throws InterruptedException {
     try {
-      var config = Kubeconfig.read(kubeconfig, context, variables, pluginMessages);
+      connection = Kubeconfig.read(kubeconfig, context, variables, pluginMessages);
+      var config = connection.config();
       context = config.getCurrentContext().getName();
       // A person is waiting.
       config.setRequestRetryBackoffLimit(1);
       if (namespace == null || namespace.isEmpty()) {
         namespace = config.getNamespace() == null ? "default" : config.getNamespace();
       }
-      try (var client = KubernetesClientFactory.create(config)) {
+      try (var client = connection.open()) {
         return task.run(client);
       }
     } catch (IOException e) {
@@ -152,27 +153,30 @@ public final class ClusterOptions {
 
   /** The client's own messages contain the URL, which for a local run is a secret. */
   public String explain(KubernetesClientException failure) {
-    if (Throwables.getRootCause(failure) instanceof FileSystemException unreadable) {
-      return "cannot read %s, which is referenced in the kubeconfig"
-          .formatted(unreadable.getFile());
-    }
     return switch (failure.getCode()) {
       case HttpURLConnection.HTTP_UNAUTHORIZED ->
           "the API server rejected your credentials; log in to the cluster again";
       case HttpURLConnection.HTTP_FORBIDDEN ->
           ("you are not allowed to read hamstringpipelines in namespace %s; request the get and"
-                  + " list permissions, or choose another namespace with -n")
-              .formatted(namespace);
+                  + " list permissions, or choose another namespace with -n%s")
+              .formatted(
+                  namespace,
+                  connection
+                      .impersonated()
+                      .map(
+                          (". The kubeconfig sets 'as: %s', so that user needs these permissions,"
+                                  + " and you need the permission to impersonate it")
+                              ::formatted)
+                      .orElse(""));
+      case HttpURLConnection.HTTP_PROXY_AUTH ->
+          "%s requires a valid login; add or correct USER:PASSWORD@ before its host"
+              .formatted(connection.proxy().map(ProxyRoute::toString).orElse("a proxy"));
       case HttpURLConnection.HTTP_NOT_FOUND ->
           "the HamstringPipeline CRD is not installed in this cluster; install the operator, or"
               + " choose another cluster with --context";
       default ->
           failure.getStatus() == null
-              ? ("cannot reach the API server (%s); check the kubeconfig. A local run's"
-                      + " kubeconfig is valid only until the run exits")
-                  .formatted(
-                      Objects.requireNonNullElse(
-                          Throwables.getRootCause(failure).getMessage(), "no connection"))
+              ? connection.explainNoResponse(failure)
               : "the API server returned an error: " + failure.getStatus().getMessage();
     };
   }
@@ -182,6 +186,6 @@ public final class ClusterOptions {
     command
         .commandLine()
         .getErr()
-        .println(command.qualifiedName() + ": " + PrintableText.of(message));
+        .println(command.qualifiedName() + ": " + PrintableText.of(UrlPasswords.hide(message)));
   }
 }

@@ -1,44 +1,46 @@
 package io.hamstring.cli.cluster;
 
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.Cluster;
+import io.fabric8.kubernetes.api.model.Config;
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
+import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.api.model.NamedContext;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds the cluster as kubectl does, but never falls back to a default address. */
 final class Kubeconfig {
 
-  private static final String NO_SERVER = "http://none.invalid/";
-
   private static final String LOCAL_RUN =
       "For a local run, copy the 'status' line from the output of 'hamstring run'";
 
-  private Kubeconfig() {}
+  /** The remedy for a kubeconfig that works only with kubectl. */
+  static final String USE_KUBECTL_PROXY =
+      "run 'kubectl proxy', and pass --kubeconfig with a file whose server is the address that it"
+          + " prints, as described under Connecting to Kubernetes in the CLI reference";
 
-  /**
-   * Reads the settings of a client.
-   *
-   * @param file the file that the user has named, or null
-   * @param context the context that the user has named, or null
-   * @param messages where a login plugin talks to the user
-   * @throws IOException if they name no server; the message has the remedy
-   */
-  static Config read(Path file, String context, Map<String, String> variables, Redirect messages)
-      throws IOException {
-    var candidates = file == null ? defaultFiles(variables) : List.of(file);
-    var names = String.join(", ", candidates.stream().map(Path::toString).toList());
-    var files = new LinkedHashMap<Path, io.fabric8.kubernetes.api.model.Config>();
+  private final Map<Path, Config> files = new LinkedHashMap<>();
+  private final String names;
+
+  /** A named element of a kubeconfig, and the folder at which its relative paths begin. */
+  private record Entry<T>(T element, Path folder) {}
+
+  private Kubeconfig(List<Path> candidates) throws IOException {
+    names = String.join(", ", candidates.stream().map(Path::toString).toList());
     for (var candidate : candidates) {
       if (Files.isRegularFile(candidate)) {
         files.put(candidate, parse(candidate));
@@ -49,54 +51,148 @@ final class Kubeconfig {
           "there is no kubeconfig at %s; set KUBECONFIG or --kubeconfig. %s"
               .formatted(names, LOCAL_RUN));
     }
-    // The client would use the current context instead of an unknown one.
-    var chosen = find(files.values(), context);
-    if (context != null && chosen.isEmpty()) {
-      throw new IOException(
-          ("%s has no context '%s'; run 'kubectl config get-contexts' to list the available"
-                  + " contexts")
-              .formatted(names, context));
-    }
-    if (chosen.isPresent() && chosen.get().getContext() != null) {
-      logIn(files, chosen.get().getContext().getUser(), messages);
-    }
-    var config = Config.empty();
-    config.setMasterUrl(NO_SERVER);
-    KubeConfigUtils.merge(
-        config, context, files.values().toArray(io.fabric8.kubernetes.api.model.Config[]::new));
-    if (config.getMasterUrl() == null || config.getMasterUrl().equals(NO_SERVER)) {
-      throw new IOException(
-          "%s has no current context with a server; choose one with --context. %s"
-              .formatted(names, LOCAL_RUN));
-    }
-    return config;
   }
 
-  /** Of several files, the first one that sets something wins. */
-  private static Optional<NamedContext> find(
-      Collection<io.fabric8.kubernetes.api.model.Config> files, String context) {
-    return Stream.concat(Stream.of(context), files.stream().map(one -> one.getCurrentContext()))
-        .filter(name -> name != null && !name.isEmpty())
-        .findFirst()
-        .flatMap(
-            name ->
-                files.stream()
-                    .flatMap(one -> one.getContexts().stream())
-                    .filter(named -> name.equals(named.getName()))
-                    .findFirst());
+  /**
+   * Reads the settings of a client. Each field that affects the route or the identity is applied or
+   * refused.
+   *
+   * @param file the file that the user has named, or null
+   * @param context the context that the user has named, or null
+   * @param messages where a login plugin talks to the user
+   * @throws IOException if the settings are incomplete or unsupported; the message has the remedy
+   */
+  static Connection read(
+      Path file, String context, Map<String, String> variables, Redirect messages)
+      throws IOException {
+    return new Kubeconfig(file == null ? defaultFiles(variables) : List.of(file))
+        .connection(context, variables, messages);
   }
 
-  private static void logIn(
-      Map<Path, io.fabric8.kubernetes.api.model.Config> files, String name, Redirect messages)
+  static boolean isSet(String text) {
+    return text != null && !text.isEmpty();
+  }
+
+  private Connection connection(String context, Map<String, String> variables, Redirect messages)
+      throws IOException {
+    var chosen = contextNamed(context);
+    var clusterEntry =
+        find("cluster", chosen.getContext().getCluster(), Config::getClusters, NamedCluster::getName)
+            .filter(found -> found.element.getCluster() != null)
+            .filter(found -> isSet(found.element.getCluster().getServer()))
+            .orElseThrow(this::noServer);
+    var userEntry =
+        find("user", chosen.getContext().getUser(), Config::getUsers, NamedAuthInfo::getName)
+            .filter(found -> found.element.getUser() != null)
+            .orElseGet(() -> new Entry<>(new NamedAuthInfo("", new AuthInfo()), Path.of("")));
+    var cluster = clusterEntry.element.getCluster();
+    var user = userEntry.element.getUser();
+
+    var server = serverOf(cluster, user);
+    var proxy = ProxyRoute.to(server, cluster.getProxyUrl(), variables);
+    var tlsServerName = Optional.ofNullable(cluster.getTlsServerName()).filter(Kubeconfig::isSet);
+    var login = new Login(user, userEntry.folder, cluster, clusterEntry.folder, messages);
+    var identity = new IdentityHeaders(user);
+    var tls = new ClientTls(cluster, clusterEntry.folder, user, userEntry.folder);
+
+    // The client library gets only what it applies as kubectl does. It renews the token of an
+    // auth-provider, and then writes it to the file that it finds in the user's entry.
+    var tokenOnly = new AuthInfo();
+    tokenOnly.setAuthProvider(user.getAuthProvider());
+    userEntry.element.setUser(tokenOnly);
+    var addressOnly = new Cluster();
+    addressOnly.setServer(server.toString());
+    if (!Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify())) {
+      ClientTls.Pem.authorityOf(cluster, clusterEntry.folder)
+          .ifPresent(authority -> addressOnly.setCertificateAuthorityData(authority.encoded()));
+    }
+    clusterEntry.element.setCluster(addressOnly);
+    var reduced = new Config();
+    reduced.setContexts(List.of(chosen));
+    reduced.setClusters(List.of(clusterEntry.element));
+    reduced.setUsers(List.of(userEntry.element));
+    var config = io.fabric8.kubernetes.client.Config.empty();
+    KubeConfigUtils.merge(config, chosen.getName(), reduced);
+    if (user.getAuthProvider() == null || isSet(user.getToken())) {
+      config.setOauthTokenProvider(login::token);
+    }
+    var impersonated = Optional.ofNullable(user.getAs()).filter(Kubeconfig::isSet);
+    return new Connection(config, proxy, tls, identity, tlsServerName, impersonated);
+  }
+
+  private NamedContext contextNamed(String requested) throws IOException {
+    var name =
+        Stream.concat(Stream.of(requested), files.values().stream().map(Config::getCurrentContext))
+            .filter(Kubeconfig::isSet)
+            .findFirst()
+            .orElseThrow(this::noServer);
+    var context =
+        find("context", name, Config::getContexts, NamedContext::getName)
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        ("%s has no context '%s'; run 'kubectl config get-contexts' to list the"
+                                + " available contexts")
+                            .formatted(names, name)))
+            .element;
+    if (context.getContext() == null) {
+      throw noServer();
+    }
+    return context;
+  }
+
+  private IOException noServer() {
+    return new IOException(
+        "%s has no current context with a server; choose one with --context. %s"
+            .formatted(names, LOCAL_RUN));
+  }
+
+  /** Of several files, the first one that has the name wins. */
+  private <T> Optional<Entry<T>> find(
+      String kind, String name, Function<Config, List<T>> list, Function<T, String> nameOf)
       throws IOException {
     for (var file : files.entrySet()) {
-      for (var user : file.getValue().getUsers()) {
-        if (Objects.equals(name, user.getName()) && user.getUser() != null) {
-          new Login(file.getKey().toAbsolutePath().getParent(), messages).resolve(user.getUser());
-          return;
-        }
+      // kubectl writes null for an empty list.
+      var found =
+          Stream.ofNullable(list.apply(file.getValue()))
+              .flatMap(List::stream)
+              .filter(element -> Objects.equals(name, nameOf.apply(element)))
+              .toList();
+      if (found.size() > 1) {
+        throw new IOException(
+            "%s defines the %s '%s' twice; remove one".formatted(file.getKey(), kind, name));
+      }
+      if (found.size() == 1) {
+        return Optional.of(new Entry<>(found.get(0), file.getKey().toAbsolutePath().getParent()));
       }
     }
+    return Optional.empty();
+  }
+
+  /** An address without a scheme means plain HTTP, unless that would expose credentials. */
+  private static URI serverOf(Cluster cluster, AuthInfo user) throws IOException {
+    boolean hasTls =
+        !user.equals(new AuthInfo())
+            || Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify())
+            || isSet(cluster.getCertificateAuthority())
+            || isSet(cluster.getCertificateAuthorityData());
+    var text = cluster.getServer().strip();
+    var invalid = "the kubeconfig's server is not a valid address; write it as https://HOST:PORT";
+    URI server;
+    try {
+      server = new URI(text.contains("://") ? text : (hasTls ? "https://" : "http://") + text);
+    } catch (URISyntaxException malformed) {
+      throw new IOException(invalid, malformed);
+    }
+    if (server.getHost() == null || !server.getScheme().matches("(?i)https?")) {
+      throw new IOException(invalid);
+    }
+    if (server.getRawUserInfo() != null) {
+      throw new IOException(
+          "the kubeconfig's server contains credentials, which is not supported; move them to the"
+              + " user's username and password");
+    }
+    return server;
   }
 
   private static List<Path> defaultFiles(Map<String, String> variables) {
@@ -109,14 +205,9 @@ final class Kubeconfig {
     return named.isEmpty() ? List.of(Path.of(home, ".kube", "config")) : named;
   }
 
-  private static io.fabric8.kubernetes.api.model.Config parse(Path file) throws IOException {
+  private static Config parse(Path file) throws IOException {
     try {
-      var config = KubeConfigUtils.parseConfig(file.toFile());
-      // kubectl writes null for an empty list.
-      config.setClusters(Objects.requireNonNullElse(config.getClusters(), List.of()));
-      config.setContexts(Objects.requireNonNullElse(config.getContexts(), List.of()));
-      config.setUsers(Objects.requireNonNullElse(config.getUsers(), List.of()));
-      return config;
+      return KubeConfigUtils.parseConfig(file.toFile());
     } catch (RuntimeException invalid) {
       // The parser's message can quote a token.
       throw new IOException(

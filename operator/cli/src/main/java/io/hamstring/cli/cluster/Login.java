@@ -1,50 +1,146 @@
 package io.hamstring.cli.cluster;
 
+import static io.hamstring.cli.cluster.Kubeconfig.isSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.AuthProviderConfig;
+import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.fabric8.kubernetes.api.model.NamedExtension;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.support.Json;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Gets the credentials of a kubeconfig's user from a token file or a login plugin, as kubectl does.
- * The client library ignores the file, and hides the failures of a plugin.
- *
- * @param folder that of the kubeconfig; relative paths begin there
- * @param messages where the plugin talks to the user, who may have to open a page
+ * The client library ignores the file, hides the failures of a plugin, and can renew a token with
+ * the credentials of another user.
  */
-record Login(Path folder, Redirect messages) {
+final class Login {
+
+  private static final String PLUGIN_EXTENSION = "client.authentication.k8s.io/exec";
+
+  private final AuthInfo user;
+  private final Path folder;
+  private final Redirect messages;
+
+  /** What the plugin is told about the cluster, or null. */
+  private final ObjectNode clusterInfo;
+
+  private Instant expiry = Instant.MAX;
 
   /**
-   * Replaces the token file or the plugin of this user by its credentials.
+   * Logs in, and stores the token or certificate in {@code user}.
    *
-   * @throws IOException if there are none; the message has the remedy
+   * @param folder where the user's relative paths begin
+   * @param messages where the plugin talks to the user, who may have to open a page
+   * @throws IOException if there are no credentials; the message has the remedy
    */
-  void resolve(AuthInfo user) throws IOException {
+  Login(AuthInfo user, Path folder, Cluster cluster, Path clusterFolder, Redirect messages)
+      throws IOException {
+    this.user = user;
+    this.folder = folder;
+    this.messages = messages;
     var plugin = user.getExec();
-    user.setExec(null);
+    clusterInfo =
+        plugin != null && Boolean.TRUE.equals(plugin.getProvideClusterInfo())
+            ? describe(cluster, clusterFolder)
+            : null;
     if (isSet(user.getTokenFile())) {
       user.setToken(readToken(folder.resolve(user.getTokenFile())));
     }
-    if (plugin == null || isSet(user.getToken())) {
-      return;
+    boolean hasCredentials =
+        Stream.of(
+                user.getToken(),
+                user.getUsername(),
+                user.getClientCertificate(),
+                user.getClientCertificateData())
+            .anyMatch(Kubeconfig::isSet);
+    if (plugin != null && !hasCredentials) {
+      runPlugin();
+    } else if (user.getAuthProvider() != null && !isSet(user.getToken())) {
+      requireToken(user.getAuthProvider());
     }
-    var credential = run(plugin);
+  }
+
+  /** The current token, or null. The plugin runs again when its token has expired. */
+  synchronized String token() {
+    if (Instant.now().isAfter(expiry)) {
+      try {
+        runPlugin();
+      } catch (IOException failed) {
+        throw new KubernetesClientException(failed.getMessage(), failed);
+      }
+    }
+    return user.getToken();
+  }
+
+  private void runPlugin() throws IOException {
+    var credential = run(user.getExec());
     user.setToken(credential.path("token").textValue());
     if (credential.hasNonNull("clientCertificateData")) {
       user.setClientCertificateData(encoded(credential.path("clientCertificateData")));
       user.setClientKeyData(encoded(credential.path("clientKeyData")));
     }
+    try {
+      expiry = OffsetDateTime.parse(credential.path("expirationTimestamp").asText()).toInstant();
+    } catch (DateTimeParseException none) {
+      expiry = Instant.MAX;
+    }
+  }
+
+  /** The client library uses a stored token, and renews only that of OpenID Connect. */
+  private static void requireToken(AuthProviderConfig provider) throws IOException {
+    Map<String, String> settings = Objects.requireNonNullElse(provider.getConfig(), Map.of());
+    boolean canRenew = "oidc".equals(provider.getName()) && isSet(settings.get("refresh-token"));
+    if (!canRenew && !isSet(settings.get("id-token")) && !isSet(settings.get("access-token"))) {
+      throw new IOException(
+          ("the kubeconfig's auth-provider '%s' has no token; log in with kubectl, or replace it"
+                  + " with a credential plugin (exec)")
+              .formatted(provider.getName()));
+    }
+  }
+
+  private static ObjectNode describe(Cluster cluster, Path folder) throws IOException {
+    var info = Json.object().put("server", cluster.getServer());
+    if (isSet(cluster.getTlsServerName())) {
+      info.put("tls-server-name", cluster.getTlsServerName());
+    }
+    if (Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify())) {
+      info.put("insecure-skip-tls-verify", true);
+    }
+    ClientTls.Pem.authorityOf(cluster, folder)
+        .ifPresent(authority -> info.put("certificate-authority-data", authority.encoded()));
+    if (isSet(cluster.getProxyUrl())) {
+      info.put("proxy-url", cluster.getProxyUrl());
+    }
+    if (Boolean.TRUE.equals(cluster.getDisableCompression())) {
+      info.put("disable-compression", true);
+    }
+    var extension =
+        Stream.ofNullable(cluster.getExtensions())
+            .flatMap(List::stream)
+            .filter(named -> PLUGIN_EXTENSION.equals(named.getName()))
+            .findFirst()
+            .map(NamedExtension::getExtension);
+    return info.set("config", new ObjectMapper().valueToTree(extension.orElse(null)));
   }
 
   private static String readToken(Path file) throws IOException {
@@ -91,7 +187,11 @@ record Login(Path folder, Redirect messages) {
     boolean isInteractive =
         System.console() != null && !"Never".equals(plugin.getInteractiveMode());
     var request = Json.object().put("apiVersion", plugin.getApiVersion());
-    request.put("kind", "ExecCredential").putObject("spec").put("interactive", isInteractive);
+    var spec = request.put("kind", "ExecCredential").putObject("spec");
+    spec.put("interactive", isInteractive);
+    if (clusterInfo != null) {
+      spec.set("cluster", clusterInfo);
+    }
     builder.environment().put("KUBERNETES_EXEC_INFO", request.toString());
     if (plugin.getEnv() != null) {
       plugin
@@ -117,9 +217,5 @@ record Login(Path folder, Redirect messages) {
 
   private static String encoded(JsonNode pem) {
     return Base64.getEncoder().encodeToString(pem.asText().getBytes(UTF_8));
-  }
-
-  private static boolean isSet(String text) {
-    return text != null && !text.isEmpty();
   }
 }

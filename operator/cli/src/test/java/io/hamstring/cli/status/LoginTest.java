@@ -87,6 +87,20 @@ class LoginTest {
   }
 
   @Test
+  void aPluginRunsAgainWhenItsTokenHasExpired() throws IOException {
+    plugin(
+        """
+        if test -e "$0.used"; then token=new year=2999; else token=old year=2001; fi
+        touch "$0.used"
+        echo '{"status": {"token": "'$token'", "expirationTimestamp": "'$year'-01-01T00:00:00Z"}}'
+        """);
+
+    status(PLUGIN);
+
+    assertThat(logins).containsOnly("Bearer new");
+  }
+
+  @Test
   void theErrorOfAPluginIsShown() throws IOException {
     plugin("echo 'your session has expired' >&2; exit 3");
 

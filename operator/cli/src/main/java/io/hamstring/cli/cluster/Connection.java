@@ -1,0 +1,54 @@
+package io.hamstring.cli.cluster;
+
+import com.google.common.base.Throwables;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.operator.KubernetesClientFactory;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+
+/**
+ * How a kubeconfig's context reaches its API server.
+ *
+ * @param tlsServerName the cluster's {@code tls-server-name}, which the JDK's client cannot apply
+ * @param impersonated the user's {@code as}
+ */
+record Connection(
+    Config config,
+    Optional<ProxyRoute> proxy,
+    ClientTls tls,
+    IdentityHeaders identity,
+    Optional<String> tlsServerName,
+    Optional<String> impersonated) {
+
+  /** Creates a client; the caller closes it. */
+  KubernetesClient open() {
+    return KubernetesClientFactory.createWith(
+        config,
+        http -> {
+          proxy.ifPresent(route -> route.applyTo(http));
+          tls.applyTo(http);
+          http.addOrReplaceInterceptor("identity", identity);
+        });
+  }
+
+  /** The cause and the remedy of a request without a response. */
+  String explainNoResponse(Throwable failure) {
+    var cause =
+        Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "no connection");
+    var route = proxy.map(" through %s"::formatted).orElse("");
+    String remedy;
+    if (Throwables.getCausalChain(failure).stream().noneMatch(SSLException.class::isInstance)) {
+      remedy =
+          proxy.isPresent()
+              ? "check the proxy and the kubeconfig's server"
+              : "check the kubeconfig. A local run's kubeconfig is valid only until the run exits";
+    } else if (tlsServerName.isPresent()) {
+      remedy = "the kubeconfig's tls-server-name is not supported; " + Kubeconfig.USE_KUBECTL_PROXY;
+    } else {
+      remedy = "check the kubeconfig's server, certificate-authority and client-certificate";
+    }
+    return "cannot reach the API server%s (%s); %s".formatted(route, cause, remedy);
+  }
+}

@@ -1,0 +1,80 @@
+package io.hamstring.cli.cluster;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.escape.Escaper;
+import com.google.common.net.PercentEscaper;
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.utils.HttpClientUtils;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Adds the impersonation and the basic authentication of a kubeconfig's user to each request. The
+ * client library ignores impersonation, and a user name without a password.
+ */
+final class IdentityHeaders implements Interceptor {
+
+  /** The API server decodes the names of extra attributes, which often contain a slash. */
+  private static final Escaper HEADER_NAME = new PercentEscaper("!#$&'*+-.^_`|~", false);
+
+  private static final CharMatcher PRINTABLE_ASCII = CharMatcher.inRange(' ', '~');
+
+  private final List<Map.Entry<String, String>> headers = new ArrayList<>();
+
+  /**
+   * Reads the user's fields.
+   *
+   * @throws IOException if a request would not have the identity that they describe
+   */
+  IdentityHeaders(AuthInfo user) throws IOException {
+    add("as-uid", "Impersonate-Uid", Stream.ofNullable(user.getAsUid()).toList());
+    add("as-groups", "Impersonate-Group", user.getAsGroups());
+    Map<String, List<String>> extras = Objects.requireNonNullElse(user.getAsUserExtra(), Map.of());
+    for (var extra : extras.entrySet()) {
+      var header = "Impersonate-Extra-" + HEADER_NAME.escape(extra.getKey());
+      add("as-user-extra", header, extra.getValue());
+    }
+    if (!headers.isEmpty() && !Kubeconfig.isSet(user.getAs())) {
+      throw new IOException(
+          "the kubeconfig's user has as-uid, as-groups or as-user-extra without 'as'; add the name"
+              + " of the user to impersonate");
+    }
+    add("as", "Impersonate-User", Stream.ofNullable(user.getAs()).toList());
+    if (Kubeconfig.isSet(user.getUsername())) {
+      if (Kubeconfig.isSet(user.getToken())) {
+        throw new IOException(
+            "the kubeconfig's user has both a token and a username; remove one of them");
+      }
+      var password = Objects.toString(user.getPassword(), "");
+      headers.add(
+          Map.entry(
+              "Authorization", HttpClientUtils.basicCredentials(user.getUsername(), password)));
+    }
+  }
+
+  private void add(String field, String header, List<String> values) throws IOException {
+    for (var value : Objects.requireNonNullElse(values, List.<String>of())) {
+      if (Kubeconfig.isSet(value)) {
+        // The JDK would send question marks instead, which is another identity.
+        if (!PRINTABLE_ASCII.matchesAllOf(value)) {
+          throw new IOException(
+              "the kubeconfig's '%s' contains non-ASCII characters, which are not supported; %s"
+                  .formatted(field, Kubeconfig.USE_KUBECTL_PROXY));
+        }
+        headers.add(Map.entry(header, value));
+      }
+    }
+  }
+
+  @Override
+  public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+    headers.forEach(header -> builder.header(header.getKey(), header.getValue()));
+  }
+}
