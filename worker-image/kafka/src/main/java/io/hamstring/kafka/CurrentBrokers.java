@@ -2,12 +2,14 @@ package io.hamstring.kafka;
 
 import static io.hamstring.kafka.KafkaOffsetReader.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
@@ -106,5 +108,42 @@ public final class CurrentBrokers {
   private static String addressOf(Node broker) {
     var host = broker.host().contains(":") ? "[" + broker.host() + "]" : broker.host();
     return host + ":" + broker.port();
+  }
+
+  /**
+   * Requests the current partition count of topics from these brokers.
+   * It connects when it is first used. Used by one thread at a time.
+   */
+  static final class PartitionCounts implements AutoCloseable {
+
+    /** A series of requests shares one client. A later one verifies the brokers again. */
+    private static final Duration MAX_CLIENT_AGE = Duration.ofSeconds(10);
+
+    private final Supplier<Map<String, Object>> adminSettings;
+    private Admin admin;
+    private long connectedAt;
+
+    PartitionCounts(Supplier<Map<String, Object>> adminSettings) {
+      this.adminSettings = adminSettings;
+    }
+
+    /** Blocks until a broker responds, or throws a {@code KafkaException}. */
+    int of(String topic) {
+      if (admin == null || System.nanoTime() - connectedAt > MAX_CLIENT_AGE.toNanos()) {
+        close();
+        admin = connect(adminSettings.get());
+        connectedAt = System.nanoTime();
+      }
+      var description = admin.describeTopics(List.of(topic)).topicNameValues().get(topic);
+      return await(description).partitions().size();
+    }
+
+    @Override
+    public void close() {
+      if (admin != null) {
+        AdminClients.close(admin);
+        admin = null;
+      }
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.hamstring.kafka;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.kafka.CurrentBrokers.PartitionCounts;
 import io.hamstring.kafka.internals.CoordinatorBackOff;
 import io.hamstring.kafka.runtime.TimeLimit;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -80,6 +81,8 @@ final class KafkaTransactionalProducer implements ProducerClient {
 
   private TransactionWrites writes = new TransactionWrites();
   private TransactionAdmin transactionAdmin;
+  private PartitionCounts partitionCounts;
+  private Consumer<OutputRecord> partitionCheck = output -> {};
 
   /** Why this producer cannot be used again, or null. */
   private String defect;
@@ -111,11 +114,18 @@ final class KafkaTransactionalProducer implements ProducerClient {
     this.throttleTime = metric("produce-throttle-time-max");
   }
 
-  /** Lets the recovery core end what this producer leaves open. */
+  /** Lets the recovery core end what this producer leaves open, and checks chosen partitions. */
   KafkaTransactionalProducer withTransactionAdmin(ClientProperties properties) {
     transactionAdmin =
         new KafkaTransactionAdmin(
             properties, authorizationHints, writeProblems, () -> writes.firstOffsets());
+    partitionCounts = new PartitionCounts(properties::admin);
+    partitionCheck =
+        new OutputPartitions(
+                topic -> producer.partitionsFor(topic).size(),
+                partitionCounts::of,
+                OutputPartitions.PROPAGATION_TIME)
+            ::require;
     return this;
   }
 
@@ -148,6 +158,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
     hasRecords = true;
     try {
       var produced = toProducerRecord(record);
+      partitionCheck.accept(record);
       writes.sending(record.topic());
       var delivery =
           producer.send(
@@ -280,6 +291,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
       LOG.debug("closing the producer", failure);
     } finally {
       closeMetrics.run();
+      Optional.ofNullable(partitionCounts).ifPresent(PartitionCounts::close);
     }
     writes.unansweredTopics().forEach(this::suspectAllPartitions);
   }
@@ -401,8 +413,7 @@ final class KafkaTransactionalProducer implements ProducerClient {
     }
 
     boolean isRejected() {
-      return KafkaErrorClassifier.kind(KafkaOperation.SEND, cause) == FailureKind.RECORD_REJECTED
-          || KafkaErrorClassifier.isMissingPartition(cause);
+      return KafkaErrorClassifier.kind(KafkaOperation.SEND, cause) == FailureKind.RECORD_REJECTED;
     }
   }
 }

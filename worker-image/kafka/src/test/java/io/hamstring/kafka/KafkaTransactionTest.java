@@ -138,6 +138,44 @@ class KafkaTransactionTest {
   }
 
   @Test
+  void aMissingPartitionIsRejectedOnFreshMetadataAndAcceptedOnceItIsAdded() throws Exception {
+    var in = kafka.createTopic(1);
+    var out = kafka.createTopic(2);
+    kafka.write(in, 0, "a");
+    try (var member = member(settings(GroupProtocol.CONSUMER, in, out)).open()) {
+      member.fetch(1);
+      var source = member.fetched.get(0);
+      var output = TestGroupMember.copy(out, source, source.value());
+
+      for (int i = 0; i < 20; i++) {
+        var missing = output.withPartition(2 + i);
+        member.producer.beginTransaction();
+        member.producer.send(output.withPartition(1));
+        var failed =
+            failure(
+                () -> {
+                  member.producer.send(missing);
+                  member.producer.commitTransaction();
+                });
+        member.producer.abortTransaction();
+
+        // The producer's own check ends in a timeout, which would be the cause.
+        assertThat(failed)
+            .isInstanceOf(OutputRecordRejectedException.class)
+            .hasNoCause()
+            .hasMessageContainingAll("partition " + (2 + i), out, "has 2 partitions");
+      }
+      kafka.addPartitions(out, 3);
+      member.producer.beginTransaction();
+      member.producer.send(output.withPartition(2));
+      member.producer.commitTransaction();
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> !kafka.records(out).isEmpty());
+      assertThat(kafka.records(out)).extracting(record -> record.partition()).containsExactly(2);
+    }
+  }
+
+  @Test
   void aRestartRecordsThatItCleanedUpAfterItsPredecessor() throws Exception {
     var in = kafka.createTopic(1);
     var settings = settings(GroupProtocol.CONSUMER, in, in);
