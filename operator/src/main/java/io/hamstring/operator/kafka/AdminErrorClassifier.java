@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka;
 
+import io.hamstring.contract.TokenFailures;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownServerException;
@@ -58,7 +60,8 @@ public final class AdminErrorClassifier {
         messageOf(deepest).contains(ALLOWED_TOKEN_URLS)
             ? "the operator is not allowed to request access tokens from this address; add it"
                 + " to kafka.allowedTokenUrls in the values of the operator's chart"
-            : messageOf(deepest));
+            : (TokenFailures.isFromTokenLogin(deepest) ? TokenFailures.UNUSABLE_TOKEN + ": " : "")
+                + messageOf(deepest));
   }
 
   /** An unreadable certificate or key is an invalid setting, too. It is found in a nested cause. */
@@ -135,11 +138,25 @@ public final class AdminErrorClassifier {
 
   public static String messageOf(Throwable failure) {
     var cause = causeOf(failure);
+    if (cause instanceof SslAuthenticationException) {
+      return withCauses(cause);
+    }
     return cause instanceof TimeoutException
         ? MaybeUnknownLong.NO_ANSWER
         : Optional.ofNullable(cause.getMessage())
             .filter(message -> !message.isBlank())
             .orElse(cause.getClass().getSimpleName());
+  }
+
+  /** Kafka's message says only that the handshake failed. The JDK's exceptions say why. */
+  private static String withCauses(Throwable failure) {
+    var text = String.valueOf(failure.getMessage());
+    for (var cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+      if (cause.getMessage() != null && !text.contains(cause.getMessage())) {
+        text += ": " + cause.getMessage();
+      }
+    }
+    return text;
   }
 
   private static Throwable causeOf(Throwable failure) {

@@ -31,6 +31,17 @@ public record KafkaAccess(
           "ssl.endpoint.identification.algorithm",
           "ssl.protocol");
 
+  /**
+   * Consumer settings that only change how a login is encoded or parsed. They apply to the operator
+   * if it uses the workers' login. A setting that names a class, a file or a URL must not be added,
+   * because a pipeline's author could then act with the operator's privileges.
+   */
+  private static final Set<String> INHERITED_WITH_LOGIN =
+      Set.of(
+          "sasl.oauthbearer.header.urlencode",
+          "sasl.oauthbearer.scope.claim.name",
+          "sasl.oauthbearer.sub.claim.name");
+
   /** Credentials, and the Secret key behind each file in {@code security}. */
   public record Credentials(KafkaSecurity security, SortedMap<String, SecretKeyReference> files) {}
 
@@ -49,7 +60,14 @@ public record KafkaAccess(
     var workers = credentials(kafka.tls, login);
     var operator = credentials(kafka.tls, KafkaLogin.ofAdmin(kafka).or(() -> login));
     var inherited = new TreeMap<>(consumerConfig);
-    inherited.keySet().retainAll(INHERITED);
+    var shared = login.filter(any -> KafkaLogin.ofAdmin(kafka).isEmpty());
+    inherited
+        .keySet()
+        .removeIf(
+            name ->
+                !INHERITED.contains(name)
+                    && !(INHERITED_WITH_LOGIN.contains(name)
+                        && shared.filter(one -> one.reads(name)).isPresent()));
     return new KafkaAccess(
         workers, operator, inherited, kafka.rack == null ? null : kafka.rack.topologyKey);
   }

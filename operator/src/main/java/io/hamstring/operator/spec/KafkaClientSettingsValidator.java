@@ -93,6 +93,12 @@ record KafkaClientSettingsValidator(ProblemCollector problems) {
     return settings;
   }
 
+  /** Compares the results of {@link #consumer} and {@link #producer}. */
+  void compare(KafkaSpec kafka, Map<String, String> consumer, Map<String, String> producer) {
+    new SecuritySettingsCheck(kafka, consumer, producer, ProducerConfig.configDef(), problems)
+        .run();
+  }
+
   /**
    * The settings that users must not set, with the reason. If the spec has TLS or authentication
    * settings, they include all security settings of the client.

@@ -70,6 +70,13 @@ record KafkaLogin(String field, AuthenticationSpec spec) {
     };
   }
 
+  /** Whether a client with this login uses a setting whose name begins with {@code sasl.}. */
+  boolean reads(String saslSetting) {
+    return saslSetting.startsWith("sasl.oauthbearer.")
+        ? spec.type == AuthenticationType.OAUTHBEARER
+        : spec.type != AuthenticationType.TLS && !saslSetting.startsWith("sasl.kerberos.");
+  }
+
   private List<String> usedFields() {
     return switch (spec.type) {
       case TLS -> List.of("certificateSecret", "keySecret");

@@ -24,6 +24,8 @@ public record SpecProblem(SpecField field, String fault, String remedy) {
 
   public String message() {
     return UrlPasswords.hide(
-        (field.path().isEmpty() ? "" : field + ": ") + fault + (remedy.isEmpty() ? "" : "; " + remedy));
+        (field.path().isEmpty() ? "" : field + ": ")
+            + fault
+            + (remedy.isEmpty() ? "" : "; " + remedy));
   }
 }

@@ -186,6 +186,7 @@ public final class SpecResolver {
     var client = new KafkaClientSettingsValidator(problems);
     var consumerConfig = client.consumer(spec.kafka, protocol);
     var producerConfig = client.producer(spec.kafka, timeouts.message());
+    client.compare(spec.kafka, consumerConfig, producerConfig);
     var topicConfig = client.texts("spec.kafka.topics.config", spec.kafka.topics.config);
     var templates = new HashMap<Node, WorkerPodOverrides>();
     var configs = new HashMap<Node, StageConfig>();

@@ -27,15 +27,19 @@ final class KafkaRules {
             .flatMap(report -> WriteFailures.of(report, isDown).stream())
             .toList();
     if (!cutOff.isEmpty()) {
+      var detail = cutOff.get(0).detail();
       var longest = cutOff.stream().map(WriteFailures::lasted).max(Comparator.naturalOrder());
       return evidence
           .alert(
               ProblemReason.WORKERS_DISCONNECTED,
               cutOff.size(),
-              "stage %s: %s cannot reach Kafka: %s; check the brokers, DNS, and the network policies"
-                  + " between the pods and the brokers",
+              LoginAdvice.forWorker(detail)
+                  .map(KafkaRules::cannotLogIn)
+                  .orElse(
+                      "stage %s: %s cannot reach Kafka: %s; check the brokers, DNS, and the network"
+                          + " policies between the pods and the brokers"),
               StageEvidence.listed(cutOff.stream().map(WriteFailures::pod).toList()),
-              cutOff.get(0).detail())
+              detail)
           .stoppingStage(cutOff.size() >= reports.size())
           .since(evidence.now().minus(longest.orElseThrow()));
     }
@@ -43,10 +47,12 @@ final class KafkaRules {
       return ObservedCondition.alert(
           ProblemReason.OPERATOR_DISCONNECTED,
           1,
-          "the operator cannot reach Kafka: "
-              + cluster.detail()
-              + "; check that the brokers at spec.kafka.bootstrapServers are running, and that"
-              + " the operator can reach them");
+          operatorCannotLogIn(cluster)
+              .orElse(
+                  "the operator cannot reach Kafka: "
+                      + cluster.detail()
+                      + "; check that the brokers at spec.kafka.bootstrapServers are running, and"
+                      + " that the operator can reach them"));
     }
     var healthy = evidence.healthyIfAllReported(SymptomType.KAFKA_UNREACHABLE);
     var condition =
@@ -62,6 +68,16 @@ final class KafkaRules {
                     condition.withEndedReasons(
                         ProblemReason.OPERATOR_DISCONNECTED, ProblemReason.PARTITIONS_UNAVAILABLE))
         : condition;
+  }
+
+  /** The format of a message, with places for the stage, the pods and their error. */
+  private static String cannotLogIn(String remedy) {
+    return "stage %s: %s cannot log in to Kafka: %s; " + remedy.replace("%", "%%");
+  }
+
+  private static Optional<String> operatorCannotLogIn(ClusterConnectivity cluster) {
+    return LoginAdvice.forOperator(cluster.detail())
+        .map(remedy -> "the operator cannot log in to Kafka: " + cluster.detail() + "; " + remedy);
   }
 
   private static Optional<ObservedCondition> fetchesTimeOut(StageEvidence evidence) {
@@ -116,18 +132,25 @@ final class KafkaRules {
       return evidence.alertOf(
           unauthorized,
           ProblemReason.WORKERS_NOT_AUTHORIZED,
-          "stage %s: Kafka denied access to %s: %s; grant the permission, or correct"
-              + " spec.kafka.authentication if authentication fails. The workers do not need a"
-              + " restart");
+          LoginAdvice.forWorker(unauthorized.get(0).recovery().detail())
+              .map(KafkaRules::cannotLogIn)
+              .orElse(
+                  "stage %s: Kafka denied access to %s: %s; grant the permission, or correct"
+                      + " spec.kafka.authentication if authentication fails. The workers do not"
+                      + " need a restart"));
     }
     var latest = evidence.latest();
     if (latest.cluster().state() == ClusterConnectivity.State.NOT_AUTHORIZED) {
       return ObservedCondition.alert(
           ProblemReason.OPERATOR_NOT_AUTHORIZED,
           1,
-          "Kafka denied access to the operator: "
-              + latest.cluster().detail()
-              + "; correct its credentials in spec.kafka");
+          operatorCannotLogIn(latest.cluster())
+              .orElse(
+                  "Kafka denied access to the operator: "
+                      + latest.cluster().detail()
+                      + (latest.cluster().detail().contains("uthorization failed")
+                          ? "; grant the permission to the operator's Kafka user"
+                          : "; correct its credentials in spec.kafka")));
     }
     var missing = latest.missingPermissions();
     if (!missing.isEmpty()) {

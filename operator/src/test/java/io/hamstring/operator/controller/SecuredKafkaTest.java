@@ -16,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.assertj.core.api.SoftAssertions;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,8 +92,13 @@ class SecuredKafkaTest {
   }
 
   private void apply(BrokerProcess broker, String security) {
+    apply(name, broker.bootstrapServers(), security);
+  }
+
+  /** Applies a pipeline. In {@code security}, %1$s stands for the prefix of the test's Secrets. */
+  private void apply(String pipeline, String servers, String security) {
     api.apply(
-        name,
+        pipeline,
         """
         kafka:
           bootstrapServers: '%s'
@@ -100,7 +107,21 @@ class SecuredKafkaTest {
         stages:
           - {name: alerter, type: alerter, inputs: {topics: [in-%s]}, replicas: 1}
         """
-            .formatted(broker.bootstrapServers(), security.formatted(name).indent(2), name));
+            .formatted(servers, security.formatted(name).indent(2), pipeline));
+  }
+
+  /** Waits for a condition with this reason, and returns its message. */
+  private static String messageOf(String pipeline, String type, String reason) {
+    eventually(() -> assertThat(api.condition(pipeline, type)).isEqualTo("True " + reason));
+    return api.full(pipeline, type).message;
+  }
+
+  private static String refusalOf(String pipeline) {
+    return messageOf(pipeline, "NotAuthorized", "OperatorNotAuthorized");
+  }
+
+  private static String tokenFailureOf(String pipeline) {
+    return messageOf(pipeline, "KafkaUnreachable", "OperatorDisconnected");
   }
 
   /** The operator has authenticated if it could create the topic. */
@@ -184,7 +205,7 @@ class SecuredKafkaTest {
               assertThat(api.condition(name, "NotAuthorized"))
                   .isEqualTo("True OperatorNotAuthorized"));
       assertThat(api.full(name, "NotAuthorized").message)
-          .contains("Kafka denied access to the operator", "uthentication failed")
+          .contains("Kafka denied access to the operator", "uthentication failed", "credentials")
           .doesNotContain("a-guess");
       var generation = api.deployment(name + "-alerter").getMetadata().getGeneration();
 
@@ -198,19 +219,106 @@ class SecuredKafkaTest {
   }
 
   @Test
-  void untrustedBrokerCertificateIsReported() throws Exception {
-    try (var broker = broker(BrokerSecurity.tls(certificates))) {
+  void aFailedHandshakeNamesItsCauseAndField() throws Exception {
+    var other = BrokerCertificates.in(folder.resolve("other-authority"));
+    var misnamed =
+        BrokerOptions.forTests(folder.resolve(name + "-misnamed"))
+            .with(BrokerSecurity.tls(certificates))
+            .with(
+                "listener.name.clients.ssl.keystore.location",
+                certificates.server("elsewhere").keyStore().toString());
+    try (var broker = broker(BrokerSecurity.mutualTls(certificates));
+        var misnamedBroker = BrokerProcess.start(misnamed)) {
+      secret("-ca", Map.of("ca.crt", Files.readString(other.authority())));
       secret(
-          "-ca", Map.of("ca.crt", Files.readString(certificates.client("stranger").certificate())));
+          "",
+          Map.of(
+              "ca.crt", Files.readString(certificates.authority()),
+              "user.crt", Files.readString(certificates.client("dns").certificate()),
+              "user.key", Files.readString(certificates.client("dns").key()),
+              "other.crt", Files.readString(other.client("dns").certificate()),
+              "other.key", Files.readString(other.client("dns").key())));
+      var trusting = "tls: {trustedCertificates: [{name: %1$s, key: ca.crt}]}";
+      var login =
+          "\nauthentication: {type: tls, certificateSecret: {name: %1$s, key: user.crt},"
+              + " keySecret: {name: %1$s, key: user.key}}";
+      var servers = broker.bootstrapServers();
 
-      apply(broker, "tls: {trustedCertificates: [{name: %1$s-ca, key: ca.crt}]}");
+      apply(broker, "tls: {trustedCertificates: [{name: %1$s-ca, key: ca.crt}]}" + login);
+      apply("forgotten-ca", servers, "tls: {}" + login);
+      apply("wrong-host", misnamedBroker.bootstrapServers(), trusting);
+      apply("no-certificate", servers, trusting);
+      apply("foreign-certificate", servers, trusting + login.replace("user.", "other."));
 
-      eventually(
-          () ->
-              assertThat(api.condition(name, "NotAuthorized"))
-                  .isEqualTo("True OperatorNotAuthorized"));
+      var softly = new SoftAssertions();
+      for (var pipeline : List.of(name, "forgotten-ca")) {
+        softly
+            .assertThat(refusalOf(pipeline))
+            .contains("PKIX path", "spec.kafka.tls.trustedCertificates")
+            .doesNotContain("credentials", "denied");
+      }
+      softly
+          .assertThat(refusalOf("wrong-host"))
+          .contains("No subject alternative names", "spec.kafka.bootstrapServers")
+          .doesNotContain("credentials", "trustedCertificates");
+      for (var pipeline : List.of("no-certificate", "foreign-certificate")) {
+        softly
+            .assertThat(refusalOf(pipeline))
+            .contains("fatal alert", "client certificate", "spec.kafka.authentication")
+            .doesNotContain("trustedCertificates");
+      }
+      softly.assertAll();
       authority();
       awaitTopic(broker);
     }
+  }
+
+  @Test
+  void operatorEncodesAndParsesTheLoginAsTheWorkersDo() throws Exception {
+    try (var provider = new IdentityProvider();
+        var broker = BrokerProcess.start(IdentityProvider.broker(folder.resolve(name)))) {
+      secret("", Map.of("secret", IdentityProvider.SECRET));
+      var encoding = "sasl.oauthbearer.header.urlencode: true";
+      var claim = "sasl.oauthbearer.sub.claim.name: azp";
+      var both = encoding + ", " + claim;
+      var servers = broker.bootstrapServers();
+
+      apply(broker, oauth(provider, "kafka", both));
+      apply("not-encoded", servers, oauth(provider, "kafka", claim));
+      apply("no-subject", servers, oauth(provider, "kafka", encoding));
+      apply("opaque", servers, oauth(provider, "opaque", both));
+      apply("wrong-audience", servers, oauth(provider, "billing", both));
+
+      var softly = new SoftAssertions();
+      softly
+          .assertThat(tokenFailureOf("not-encoded"))
+          .contains("401", "clientSecret", "sasl.oauthbearer.header.urlencode")
+          .doesNotContain("bootstrapServers", IdentityProvider.SECRET);
+      softly
+          .assertThat(tokenFailureOf("no-subject"))
+          .contains("cannot use the access token", "sasl.oauthbearer.sub.claim.name")
+          .doesNotContain("bootstrapServers", "\\tat ");
+      softly
+          .assertThat(tokenFailureOf("opaque"))
+          .contains("cannot use the access token", "JWT", "scope")
+          .doesNotContain("bootstrapServers", "\\tat ", "2YotnFZFEjr1zCsicMWpAA");
+      softly.assertAll();
+      assertThat(refusalOf("wrong-audience")).contains("invalid_token", "audience");
+      awaitTopic(broker);
+    }
+  }
+
+  private static String oauth(IdentityProvider provider, String scope, String clientConfig) {
+    return """
+        consumerConfig: {%1$s}
+        producerConfig: {%1$s}
+        authentication:
+          type: oauthbearer
+          tokenEndpointUrl: %2$s
+          scope: %3$s
+          clientId: dns
+          clientSecret: {name: %%1$s, key: secret}\
+        """
+        .formatted(clientConfig, provider.url(), scope);
   }
 }

@@ -9,8 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.IllegalSaslStateException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 
 /**
  * Adds to an authorization failure which ACL is missing. Kafka's own messages do not name the
@@ -79,6 +82,13 @@ record AuthorizationHints(String user, String group, String transactionalIdPrefi
               + topicNames(topics.unauthorizedTopics())
               + " to "
               + user);
+    }
+    if (error instanceof SslAuthenticationException) {
+      return Optional.of("check the certificates and the TLS settings");
+    }
+    if (error instanceof UnsupportedSaslMechanismException
+        || error instanceof IllegalSaslStateException) {
+      return Optional.of("check which SASL mechanisms the listener offers");
     }
     return error instanceof AuthenticationException
         ? Optional.of("check the credentials of " + user)

@@ -111,8 +111,8 @@ public final class CurrentBrokers {
   }
 
   /**
-   * Requests the current partition count of topics from these brokers.
-   * It connects when it is first used. Used by one thread at a time.
+   * Requests the current partition count of topics from these brokers. It connects when it is first
+   * used. Used by one thread at a time.
    */
   static final class PartitionCounts implements AutoCloseable {
 

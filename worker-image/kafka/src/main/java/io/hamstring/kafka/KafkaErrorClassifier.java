@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.TokenFailures;
 import io.hamstring.kafka.internals.ErrorCodes;
 import io.hamstring.recovery.client.KafkaCallException;
 import java.io.IOException;
@@ -252,7 +253,9 @@ final class KafkaErrorClassifier {
   static String detail(KafkaOperation operation, Throwable failure) {
     var text = new StringBuilder(operation.description);
     if (isMissingAccessToken(failure)) {
-      text.append(": cannot get an access token");
+      text.append(": ").append(TokenFailures.NO_TOKEN);
+    } else if (causeChain(failure).stream().anyMatch(TokenFailures::isFromTokenLogin)) {
+      text.append(": ").append(TokenFailures.UNUSABLE_TOKEN);
     }
     var lastMessage = "";
     for (var cause : causeChain(failure)) {

@@ -185,6 +185,15 @@ class SecuredKafkaTest {
               cluster(broker, new KafkaSecurity(Transport.PLAINTEXT, List.of(), withEndpoint))
                   ::openProducer);
       assertThat(wrong.getMessage()).doesNotContain("a-guess");
+
+      // This token has no claims.
+      Files.writeString(folder.resolve("token"), "e30.e30.c2lnbmF0dXJl");
+      assertThatThrownBy(
+              cluster(broker, new KafkaSecurity(Transport.PLAINTEXT, List.of(), withFile))
+                  ::openProducer)
+          .hasMessageContaining("cannot use the access token")
+          .hasMessageNotContaining("c2lnbmF0dXJl");
+      assertThat(wrong).hasMessageContainingAll("cannot get an access token", "response code 401");
     }
   }
 
@@ -229,6 +238,16 @@ class SecuredKafkaTest {
 
       assertThat(failed.kind()).isEqualTo(FailureKind.MISCONFIGURED);
       assertThat(failed.getMessage()).doesNotContain("c0ntent");
+    }
+  }
+
+  @Test
+  void anUnknownCaIsNotBlamedOnTheCredentials() throws Exception {
+    try (var broker = broker("unknown-ca", BrokerSecurity.tls(certificates))) {
+      var withoutCa = new KafkaSecurity(Transport.TLS, List.of(), ClientCredentials.NONE);
+      assertThatThrownBy(cluster(broker, withoutCa)::openProducer)
+          .hasMessageContainingAll("SSL handshake failed", "PKIX path building failed")
+          .hasMessageNotContaining("credentials");
     }
   }
 }

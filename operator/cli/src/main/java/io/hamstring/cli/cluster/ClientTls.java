@@ -77,7 +77,8 @@ final class ClientTls {
           return Optional.of(new Pem(field + "-data", text));
         }
         return Kubeconfig.isSet(file)
-            ? Optional.of(new Pem(field, new String(Files.readAllBytes(folder.resolve(file)), UTF_8)))
+            ? Optional.of(
+                new Pem(field, new String(Files.readAllBytes(folder.resolve(file)), UTF_8)))
             : Optional.empty();
       } catch (IllegalArgumentException invalid) {
         throw new IOException(

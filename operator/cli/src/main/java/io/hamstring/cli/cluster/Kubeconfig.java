@@ -77,7 +77,11 @@ final class Kubeconfig {
       throws IOException {
     var chosen = contextNamed(context);
     var clusterEntry =
-        find("cluster", chosen.getContext().getCluster(), Config::getClusters, NamedCluster::getName)
+        find(
+                "cluster",
+                chosen.getContext().getCluster(),
+                Config::getClusters,
+                NamedCluster::getName)
             .filter(found -> found.element.getCluster() != null)
             .filter(found -> isSet(found.element.getCluster().getServer()))
             .orElseThrow(this::noServer);

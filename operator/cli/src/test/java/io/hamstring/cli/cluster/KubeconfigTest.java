@@ -307,8 +307,7 @@ class KubeconfigTest {
     }
     var file = kubeconfig(cluster + ", certificate-authority: ca.crt", user);
 
-    assertThat(status(file))
-        .contains("kubeconfig's " + field, "kubectl proxy");
+    assertThat(status(file)).contains("kubeconfig's " + field, "kubectl proxy");
     assertThat(api.takeRequests()).isEmpty();
 
     var relay = process(file, "kubectl", "proxy", "--port=0").start();

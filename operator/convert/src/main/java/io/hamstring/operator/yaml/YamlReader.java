@@ -125,7 +125,9 @@ public final class YamlReader {
     return documents;
   }
 
-  /** Messages end up in the logs of CI, so they quote nothing of a file with a Secret or a password. */
+  /**
+   * Messages end up in the logs of CI, so they quote nothing of a file with a Secret or a password.
+   */
   private static String explain(MarkedYAMLException error, boolean hasSecret) {
     var problem = String.valueOf(error.getProblem());
     if (!hasSecret) {

@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka.internals;
 
+import io.hamstring.contract.TokenFailures;
 import io.hamstring.operator.runtime.TimeLimit;
 import java.io.IOException;
 import java.time.Duration;
@@ -86,7 +87,7 @@ public final class AccessTokens implements JwtRetriever {
 
   /** It has no cause, because the status shows the message of the deepest one. */
   private JwtRetrieverException failure(String reason) {
-    return new JwtRetrieverException("cannot get an access token from " + url + ": " + reason);
+    return new JwtRetrieverException(TokenFailures.NO_TOKEN + " from " + url + ": " + reason);
   }
 
   @Override

@@ -1,0 +1,94 @@
+package io.hamstring.operator.spec;
+
+import io.hamstring.api.v1alpha1.KafkaSpec;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.ConfigDef;
+
+/**
+ * Warns about a security setting that does not reach each client that needs it: a worker's consumer
+ * and producer, and the operator's client.
+ *
+ * @param consumer the valid settings of {@code spec.kafka.consumerConfig}
+ * @param producer those of {@code spec.kafka.producerConfig}
+ * @param known the definitions of either client, which have the same security settings
+ */
+record SecuritySettingsCheck(
+    KafkaSpec kafka,
+    Map<String, String> consumer,
+    Map<String, String> producer,
+    ConfigDef known,
+    ProblemCollector problems) {
+
+  private static final String CONSUMER = "spec.kafka.consumerConfig";
+  private static final String PRODUCER = "spec.kafka.producerConfig";
+  private static final String PROTOCOL = "security.protocol";
+
+  /** Timeouts and renewal times can differ between clients. */
+  private static final Pattern TIMING = Pattern.compile("sasl\\.login\\.(refresh\\..*|.*\\.ms)");
+
+  /** The operator loads no class and reads no file that a pipeline names. */
+  private static final Pattern LOGIN_SOURCE = Pattern.compile("sasl\\..*\\.(class|file)");
+
+  void run() {
+    compare(CONSUMER, consumer, PRODUCER, producer);
+    compare(PRODUCER, producer, CONSUMER, consumer);
+    consumer.forEach(
+        (name, value) -> {
+          if (isNeeded(name, value)) {
+            checkOperator(name);
+          }
+        });
+  }
+
+  private void compare(
+      String path, Map<String, String> settings, String otherPath, Map<String, String> other) {
+    settings.forEach(
+        (name, value) -> {
+          if (!other.containsKey(name) && isNeeded(name, value)) {
+            problems.warn(
+                ProblemCollector.pathOf(path, name),
+                "is missing from %s, although both clients connect to the same brokers; set it there too"
+                    .formatted(otherPath));
+          }
+        });
+  }
+
+  private void checkOperator(String name) {
+    if (name.equals(PROTOCOL)) {
+      problems.warn(
+          ProblemCollector.pathOf(CONSUMER, name),
+          "does not apply to the operator's client; use spec.kafka.tls and"
+              + " spec.kafka.authentication instead");
+    } else if (LOGIN_SOURCE.matcher(name).matches() && KafkaLogin.ofAdmin(kafka).isEmpty()) {
+      problems.warn(
+          ProblemCollector.pathOf(CONSUMER, name),
+          "does not apply to the operator's client, which uses the workers' login; give the"
+              + " operator its own login in spec.kafka.admin.authentication");
+    }
+  }
+
+  /** Whether the setting changes how this pipeline's clients connect or log in. */
+  private boolean isNeeded(String name, String value) {
+    var key = known.configKeys().get(name);
+    if (key == null || !isInUse(name) || TIMING.matcher(name).matches()) {
+      return false;
+    }
+    // Parsing the name of a class would load it.
+    return key.type == ConfigDef.Type.CLASS
+        || !Objects.equals(ConfigDef.parseType(name, value, key.type), key.defaultValue);
+  }
+
+  private boolean isInUse(String name) {
+    var protocol = consumer.getOrDefault(PROTOCOL, producer.getOrDefault(PROTOCOL, ""));
+    if (name.startsWith("ssl.")) {
+      return kafka.tls != null || protocol.contains("SSL");
+    }
+    if (name.startsWith("sasl.")) {
+      return protocol.contains("SASL")
+          || KafkaLogin.ofWorkers(kafka).filter(login -> login.reads(name)).isPresent();
+    }
+    return name.startsWith("security.");
+  }
+}

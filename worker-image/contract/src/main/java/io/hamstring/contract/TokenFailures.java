@@ -1,0 +1,23 @@
+package io.hamstring.contract;
+
+import java.util.stream.Stream;
+import javax.security.auth.login.LoginException;
+
+/** How workers and the operator describe a failed OAuth login. The operator's advice follows it. */
+public final class TokenFailures {
+
+  /** The token endpoint refused the request or did not respond. */
+  public static final String NO_TOKEN = "cannot get an access token";
+
+  /** The Kafka client cannot parse the token, or misses a claim. */
+  public static final String UNUSABLE_TOKEN = "cannot use the access token";
+
+  private TokenFailures() {}
+
+  /** Whether Kafka's OAuth login threw this exception. Its message does not say so. */
+  public static boolean isFromTokenLogin(Throwable failure) {
+    return failure instanceof LoginException
+        && Stream.of(failure.getStackTrace())
+            .anyMatch(frame -> frame.getClassName().endsWith(".OAuthBearerLoginModule"));
+  }
+}
