@@ -37,7 +37,7 @@ final class MySqlErrors {
           case 1267, 1270 -> stateOfMixedCollations(message);
           case 1048 -> "23502"; // NOT NULL
           case 1062 -> "23505"; // a duplicate key
-          case 3819, 4025 -> "23514"; // a check
+          case 3819, 4025 -> "23514"; // a check constraint
           case 1290, 1836 -> "25006"; // a read-only server
           case 1049 -> "3D000"; // a missing database
           case 1044, 1095, 1142, 1143, 1370 -> "42501"; // a missing privilege

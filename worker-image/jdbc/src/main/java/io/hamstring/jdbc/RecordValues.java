@@ -45,9 +45,9 @@ final class RecordValues {
   }
 
   /**
-   * A value for {@link Dialect#bind}.
+   * Returns a parameter's value for {@link Dialect#bind}.
    *
-   * @throws InvalidRecordException if the record lacks it
+   * @throws InvalidRecordException if the record lacks the value
    */
   Object of(Parameter parameter) {
     boolean isWhole = parameter.path().isEmpty();

@@ -11,7 +11,7 @@ import javax.sql.DataSource;
  */
 public interface TransactionProvider {
 
-  /** Uses no framework. */
+  /** The provider of plain JDBC transactions. */
   TransactionProvider JDBC =
       (dataSource, options) -> () -> JdbcTransaction.begin(dataSource, options.isolation());
 

@@ -41,7 +41,8 @@ final class FailedFetches {
       var partition = failed.get();
       long position = consumer.position(partition);
       consumer.seek(partition, position + 1);
-      // If the caller ignores the partition's records, it continues at an earlier offset anyway.
+      // No failure is reported for a partition whose records the caller has dropped, because it
+      // resumes at an earlier offset anyway.
       if (!pausedPartitions.isDropped(partition)) {
         moved.put(partition, new FetchFailure(position, reason(failure)));
         movedInThisPoll = partition;

@@ -81,7 +81,7 @@ final class LibraryProperties {
             forClient(producer, consumer));
   }
 
-  /** Why properties were not applied. */
+  /** The reasons why properties were not applied. */
   List<String> refusals() {
     return List.copyOf(problems);
   }

@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 /** Tracks why writes are slow or failing, across successive producers. Thread-safe. */
 final class WriteProblems {
 
-  /** Longer than a failed transaction and its recovery, so that a lasting problem does not flap. */
+  /**
+   * How long a write failure is reported. It is longer than a failed transaction and its recovery,
+   * so that a persistent problem does not flap.
+   */
   private static final Duration FAILURE_VALID_FOR = Duration.ofMinutes(2);
 
   /**

@@ -95,7 +95,7 @@ final class ProcessorLifecycle implements SmartLifecycle, DisposableBean, SmartA
     return processor.failure().isEmpty() && processor.isClosed();
   }
 
-  /** Why a processor that has not failed does not run. */
+  /** Why a processor is not running although it has not failed. */
   String whyNotRunning() {
     if (!isReady) {
       return "the application is not ready";

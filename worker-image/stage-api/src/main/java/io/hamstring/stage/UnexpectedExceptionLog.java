@@ -16,7 +16,7 @@ final class UnexpectedExceptionLog {
   /** A chain of causes can be circular. */
   private static final int MAX_CAUSES = 20;
 
-  /** Excludes the message, which often quotes the record. */
+  /** Where an exception was thrown. Excludes the message, which often quotes the record. */
   private record Origin(Class<?> type, List<StackTraceElement> frames) {}
 
   private final Set<Origin> logged = new HashSet<>();

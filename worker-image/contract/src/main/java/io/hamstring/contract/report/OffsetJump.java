@@ -10,7 +10,7 @@ import java.time.Instant;
  */
 public record OffsetJump(Kind kind, String topic, int partition, long from, long to, Instant at) {
 
-  /** The causes of jumps. */
+  /** The causes of offset jumps. */
   public enum Kind {
     /**
      * The group had no offset, so the reset policy applied. This is normal for a new group or
@@ -29,7 +29,7 @@ public record OffsetJump(Kind kind, String topic, int partition, long from, long
     OFFSET_VANISHED,
     /** Records were deleted before the group read them. */
     RECORDS_DELETED,
-    /** The log ends before the offset. */
+    /** The log was truncated below the offset. */
     LOG_TRUNCATED,
     /** The topic was deleted and created again. */
     TOPIC_RECREATED

@@ -50,11 +50,11 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   private static final Pattern RECORD_ID = Pattern.compile("(.+)@(-?[0-9]{1,18})");
 
   /**
-   * What is normal for the proven version, and therefore says nothing against a new one.
+   * The normal behaviour of the proven version, which does not count against a new version.
    *
-   * @param blocked records at which its workers are blocked, as {@link #recordId}
-   * @param tolerance for records that fail on the new version
-   * @param batchTime how long its slow batches take
+   * @param blocked the records that block the proven workers, in {@link #recordId} format
+   * @param tolerance how many records may fail on the new version
+   * @param batchTime the duration of the proven version's slow batches
    */
   public record Baseline(SortedSet<String> blocked, Tolerance tolerance, Duration batchTime) {
 
@@ -66,7 +66,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
     }
   }
 
-  /** The state without a rollout. */
+  /** The state when no rollout is in progress. */
   public static RolloutState accepting(String version) {
     return new RolloutState(version, Baseline.NONE, TrialPolicy.DEFAULT);
   }
@@ -74,7 +74,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   /**
    * Reads the entries of the ConfigMap.
    *
-   * @param entries returns the text of an entry, or an empty one
+   * @param entries returns the value for a key, or an empty string if the key is absent
    */
   public static RolloutState read(UnaryOperator<String> entries) {
     var flagged = new EnumMap<>(FLAGS);
@@ -136,14 +136,14 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   }
 
   /**
-   * Stands for a proven version whose Secrets have changed. Its running workers keep their proof,
-   * but one that starts reads the new values, so it needs a trial.
+   * The {@code accepted} value for a proven version whose Secrets have changed. Running workers
+   * remain proven, but a starting worker reads the new values and therefore requires a trial.
    */
   public static String outdated(String version) {
     return version + OUTDATED;
   }
 
-  /** The proven version, also if it is outdated. */
+  /** The proven version, even if it is outdated. */
   public String proven() {
     return accepted.endsWith(OUTDATED)
         ? accepted.substring(0, accepted.length() - OUTDATED.length())
@@ -160,7 +160,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
     return accepted.isEmpty() || version.isEmpty() || accepted.equals(version);
   }
 
-  /** The record that blocks a partition, if there is one. */
+  /** The ID of the record that blocks a partition, as {@code topic-partition@offset}, if any. */
   public static Optional<String> recordId(PartitionReport partition) {
     return partition.waiting() != null && WaitKind.of(partition.waiting()).blamesRecord()
         ? Optional.of(

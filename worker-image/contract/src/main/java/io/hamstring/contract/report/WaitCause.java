@@ -2,28 +2,33 @@ package io.hamstring.contract.report;
 
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 
-/** Why a partition waits, where {@link WaitReason} is not exact. The worker keeps trying. */
+/**
+ * Why a partition is blocked, in more detail than {@link WaitReason}. The worker keeps retrying.
+ */
 public enum WaitCause {
   /** The client cannot read the next records, but nothing proves that they are corrupt. */
   UNREADABLE_RECORDS(WaitReason.POISON_RECORD),
   /** The stage cannot run, for example because a class is missing. The record is not at fault. */
   STAGE_FAULT(WaitReason.POISON_RECORD),
-  /** A record fails, and the stage cannot tell whether it is at fault. It is never given up. */
+  /**
+   * A record fails, and the stage cannot tell whether the record is at fault. The record is never
+   * given up.
+   */
   UNDECIDED(WaitReason.POISON_RECORD),
   /**
-   * A record fails, and a later version has written the partition's state during its trial. The
+   * A record fails, and a newer version wrote the partition's state during its canary trial. The
    * record is not given up, because that state may be the cause.
    */
   UNPROVEN_STATE(WaitReason.POISON_RECORD),
   /** The changelog of the partition's state cannot be read or written. */
   STATE_CHANGELOG(WaitReason.LEADER),
-  /** The restore of the partition's state advances, but takes long. */
+  /** The restore of the partition's state is making progress, but is slow. */
   STATE_RESTORE(WaitReason.LEADER),
 
   /** The partition's state does not fit into the worker's memory. */
   STATE_MEMORY(WaitReason.POISON_RECORD),
   /**
-   * The changelog does not match the committed offset. A person decides whether the state is kept
+   * The changelog does not match the committed offset. A user must decide whether the state is kept
    * or discarded.
    */
   STATE_MISMATCH(WaitReason.LEADER),
@@ -46,7 +51,7 @@ public enum WaitCause {
     this.nearestReason = nearestReason;
   }
 
-  /** The reason for readers that do not know this cause. */
+  /** The closest {@link WaitReason}, for older releases that do not know this cause. */
   public WaitReason nearestReason() {
     return nearestReason;
   }

@@ -2,13 +2,15 @@ package io.hamstring.contract.report;
 
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 
-/** What a partition waits for. A report spreads this over reason, cause and detail. */
+/**
+ * What a partition is waiting for, derived from the reason, cause and detail in a worker's report.
+ */
 public enum WaitKind {
-  /** A record is at fault, but the worker may not give it up. */
+  /** A record is at fault, but the worker is not allowed to dead-letter or skip it. */
   BAD_RECORD,
-  /** A record is at fault, and too many in a row were given up before it. */
+  /** A record is at fault, and the {@code onPoison.maxConsecutive} limit has been reached. */
   FAILURE_LIMIT,
-  /** A record fails, but may be good. */
+  /** A record fails, but may be valid. */
   UNDECIDED_RECORD,
   DEAD_LETTER_TOPIC,
   OPEN_TRANSACTION,
@@ -17,10 +19,13 @@ public enum WaitKind {
   PROCESSOR,
   STATE,
   LOOKUP_TABLE,
-  /** The report has a reason that this version does not know. */
+  /** The report contains a reason that this release does not know. */
   UNKNOWN;
 
-  /** A cause that this version does not know is read as null, so its nearest reason decides. */
+  /**
+   * Classifies a wait. A cause that this release does not know is parsed as null, in which case the
+   * reason is used.
+   */
   public static WaitKind of(PartitionWait wait) {
     if (wait.cause() != null) {
       return switch (wait.cause()) {

@@ -3,7 +3,7 @@ package io.hamstring.contract.report;
 import java.time.Instant;
 
 /**
- * Something that slows or stops a whole worker, and that can last through several recoveries.
+ * A problem that slows or stops a whole worker, and can persist across several recoveries.
  *
  * @param detail what the worker has observed
  */
@@ -14,46 +14,58 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
     /** The brokers have delayed the worker's writes in the last minute, because of a quota. */
     THROTTLED,
     /**
-     * A write failed while an output partition was below {@code min.insync.replicas}. It ends with
+     * A write failed while an output partition was below {@code min.insync.replicas}. Clears with
      * the next committed output.
      */
     TOO_FEW_IN_SYNC_REPLICAS,
     /**
-     * A record has used up its attempts in what may be an outage: no other record has succeeded, or
-     * its service is slow or busy. The detail has the remedy.
+     * A record has exhausted its attempts during a possible outage: no other record has succeeded,
+     * or a service is slow or busy. The detail contains the remedy.
      */
     NO_RECORD_SUCCEEDS,
-    /** The worker has a new version that does not work, so it leaves the records to the old one. */
+    /**
+     * The worker's new version failed its canary trial, so it leaves the records to the old
+     * version.
+     */
     TRIAL_FAILED,
-    /** The worker is asked to process dead letters again, but its stage has state. */
+    /** The worker was asked to reprocess dead letters, but its stage is stateful. */
     DEAD_LETTERS_REFUSED,
-    /** Dead letters cannot be processed again; the detail lists them, separated by spaces. */
+    /**
+     * Some dead letters lack the original record and cannot be reprocessed. The detail lists them,
+     * separated by spaces.
+     */
     DEAD_LETTERS_WITHOUT_BODY,
     /** The system in which the stage stores its offsets has lost records that were delivered. */
     DELIVERIES_LOST,
-    /** That system has offsets beyond the end of their log. The detail has the remedy. */
+    /**
+     * The offsets stored in the stage's database are beyond the end of the Kafka log. The detail
+     * contains the remedy.
+     */
     DATABASE_AHEAD,
     /**
-     * The consumer has had no answer for several seconds. The worker cannot know whether it is cut
-     * off, the brokers are down, or it only waits for a rebalance.
+     * The consumer has received no response for several seconds. The worker cannot tell whether it
+     * is disconnected, the brokers are down, or a rebalance is in progress.
      */
     NO_BROKER_ANSWERS,
-    /** Several fetches in a row from one broker have timed out, although it accepts connections. */
+    /**
+     * Several consecutive fetches from one broker timed out, although the broker accepts
+     * connections.
+     */
     FETCHES_TIME_OUT,
     /**
-     * The worker writes nothing, because its last transaction may still be open in a partition, and
-     * it cannot tell which marker would be right.
+     * The worker has stopped writing, because its last transaction may still be open in a partition
+     * and it cannot tell whether to write a commit or an abort marker.
      */
     TRANSACTION_NOT_ENDED,
     /**
-     * A call has run for ten seconds or more, which need not be a fault. The detail has its age and
-     * its top frames.
+     * A call has been running for ten seconds or more, which is not necessarily a fault. The detail
+     * contains its duration and top stack frames.
      */
     LONG_CALL,
     /**
      * A broker answered the latest transaction with an error that a new attempt may resolve, such
      * as {@code TRANSACTION_ABORTABLE}. The worker recovers as from an outage, although Kafka is
-     * reachable. It ends with the next commit, or with a write that fails in another way.
+     * reachable. Clears with the next commit, or with a write that fails in another way.
      */
     TRANSACTION_REFUSED,
     /**

@@ -24,7 +24,7 @@ import java.util.Arrays;
 /** Reads and writes JSON within the limits of {@link Codec}. Numbers keep every digit. */
 final class BoundedJson {
 
-  /** Limits the memory of a tree. */
+  /** Limits the memory used by a parsed JSON tree. */
   private static final int MAX_TOKENS = 500_000;
 
   private static final int MAX_PATH_LENGTH = 200;

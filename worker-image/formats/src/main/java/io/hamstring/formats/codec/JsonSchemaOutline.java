@@ -61,7 +61,7 @@ final class JsonSchemaOutline {
     return schema.has("oneOf") ? "oneOf" : "anyOf";
   }
 
-  /** The title of a branch of the whole schema, or else its reference, or null. */
+  /** The name of a top-level branch: its title, or else its reference, or null. */
   String nameOf(JsonNode branch) {
     var title = title(new Part(root().document, branch));
     return title == null ? branch.path("$ref").textValue() : title;

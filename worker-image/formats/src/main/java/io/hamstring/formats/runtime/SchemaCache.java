@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class SchemaCache implements AutoCloseable {
 
-  /** How long after the start of a request callers still wait for it. */
+  /** How long callers wait for a schema, measured from the start of the registry request. */
   public static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(5);
 
   private static final int MAX_SCHEMAS = 1000;

@@ -18,7 +18,7 @@ public interface Codec {
    */
   int MAX_DIGITS = 1000;
 
-  /** A {@link #faultOfFirstMapping} that all formats can have. */
+  /** The {@link #faultOfFirstMapping} description that all formats share. */
   String QUOTED_KEYS = "has keys that keep the quotes of JSON, or are the text null";
 
   /** Returns the JSON of the bytes from {@code offset} to the end. */

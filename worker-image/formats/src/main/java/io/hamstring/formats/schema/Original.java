@@ -1,8 +1,6 @@
 package io.hamstring.formats.schema;
 
-/**
- * What a codec knows about an input beyond its JSON: the branches of its unions. Not thread-safe.
- */
+/** The union branches that an input used, which its JSON does not show. Not thread-safe. */
 public interface Original {
 
   /** For an input whose union branches are unknown. */

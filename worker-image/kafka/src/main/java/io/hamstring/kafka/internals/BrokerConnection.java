@@ -49,7 +49,7 @@ public final class BrokerConnection implements AutoCloseable {
   private long deadline;
   private int correlationId;
 
-  /** Null until the connection is open. */
+  /** The broker's ApiVersions response; null until the connection is open. */
   private ApiVersionsResponseData supported;
 
   /**

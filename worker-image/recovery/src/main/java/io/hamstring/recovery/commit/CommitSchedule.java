@@ -83,7 +83,10 @@ final class CommitSchedule {
         || Math.max(pending.quickBytes(), pending.outputBytes()) >= BACKLOG_BYTES;
   }
 
-  /** Whether positions that advanced without records get a transaction of their own. */
+  /**
+   * Whether it is time to commit positions that advanced without records, in a transaction of their
+   * own.
+   */
   boolean arePositionsDue(long now) {
     return now - lastEndedAt >= Math.max(POSITION_COMMIT_DELAY, interval);
   }

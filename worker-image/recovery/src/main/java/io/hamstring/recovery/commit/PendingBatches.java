@@ -139,7 +139,9 @@ public final class PendingBatches {
     return partitions.find(batch.inFlight()).isPresent();
   }
 
-  /** Keeps the batches of a transaction, which may be null, until they are committed again. */
+  /**
+   * Keeps an aborted transaction's batches until they can be retried. The transaction may be null.
+   */
   void transactionAborted(Transaction transaction) {
     aborted = transaction;
   }
@@ -167,8 +169,8 @@ public final class PendingBatches {
   }
 
   /**
-   * Queues the aborted batches again if their partitions are still assigned. Batches without
-   * outputs are processed again. Returns the number of dropped batches.
+   * Queues the aborted batches again if their partitions are still assigned. Batches whose outputs
+   * are no longer in memory are reprocessed. Returns the number of dropped batches.
    */
   int requeueAbortedBatches() {
     int dropped = 0;

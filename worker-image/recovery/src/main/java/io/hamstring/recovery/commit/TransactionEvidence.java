@@ -23,12 +23,12 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
     HIDDEN
   }
 
-  /** What the producer has to do before it writes to the partition again. */
+  /** The marker that the producer must write before it writes to the partition again. */
   enum Action {
     NONE,
     COMMIT,
     ABORT,
-    /** Either marker could be wrong. */
+    /** Write nothing and wait, because either marker could be wrong. */
     WAIT
   }
 
@@ -76,7 +76,8 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
       // An abort marker is sent to each partition that received records, and would also have ended
       // the committed transactions there.
       case OPEN -> isAcknowledged ? Action.WAIT : Action.COMMIT;
-      // Where the coordinator had to write an abort marker, a second one changes nothing.
+      // The coordinator had to abort any acknowledged records, so a second abort marker changes
+      // nothing.
       case HIDDEN -> isAcknowledged ? Action.ABORT : Action.WAIT;
     };
   }

@@ -79,7 +79,7 @@ final class TransactionHistory {
         (partition, first) -> {
           var firsts = commits.computeIfAbsent(partition, any -> new ArrayDeque<>());
           if (!firsts.isEmpty() && firsts.getLast() >= first) {
-            // The topic was recreated.
+            // The offsets have gone backward, so the topic was recreated.
             firsts.clear();
           } else if (firsts.size() == COMMITS_PER_PARTITION) {
             firsts.removeFirst();

@@ -178,7 +178,7 @@ public enum FailureCause {
         .collect(Collectors.joining());
   }
 
-  /** What to report about an {@link #OUTAGE}. */
+  /** The description to report for an {@link #OUTAGE}. */
   public static String describeOutage(Throwable thrown) {
     var outage = outageIn(thrown).orElse(thrown);
     if (outage instanceof ProcessorUnavailableException) {

@@ -99,7 +99,10 @@ public final class FailurePolicy {
         new OutageEvidence(partitions, tolerance, !stage.outputs().isEmpty(), context.nanos());
   }
 
-  /** Must be called for each call, because its result may show that there is no outage. */
+  /**
+   * Records the start of a call. Required for every call, because its result may prove that there
+   * is no outage.
+   */
   public void callStarted(Call call) {
     evidence.callStarted(call);
   }

@@ -152,7 +152,8 @@ final class LaneExecutor implements RunningBatches {
     partitions.scheduler.beginRound();
     long now = startedAt;
     while (running.size() < settings.threads() && !stoppedEarly) {
-      // The results of parallel records wait in their lanes, which have a limit of their own.
+      // Parallel records ignore a full transaction, because their waiting results have a separate
+      // memory limit.
       stoppedEarly = !settings.hasKeyLanes() && transactions.isFull();
       var turn = stoppedEarly ? null : nextTurn(now);
       if (turn == null) {

@@ -41,7 +41,7 @@ final class LongTasks {
     }
   }
 
-  /** Safe to call from any thread. */
+  /** Samples the stack of the oldest task if it is slow. Safe to call from any thread. */
   Optional<StackSample> sample(long now) {
     return context.oldestTask().flatMap(task -> sample(task, now));
   }

@@ -65,8 +65,8 @@ record StageCaller(
   /**
    * Processes at least one record, and more until one fails or a limit is reached.
    *
-   * @param passesRejections whether rejected records are expected to be given up, so that they need
-   *     not end the call
+   * @param passesRejections whether rejected records are expected to be dead-lettered or skipped,
+   *     in which case the call continues after them
    */
   CallOutcome call(
       Call call, Batch all, Object stageState, long maxOutputBytes, boolean passesRejections) {

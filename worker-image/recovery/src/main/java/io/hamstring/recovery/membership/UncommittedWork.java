@@ -4,7 +4,7 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Intake;
 
-/** What a worker would have to drop if it left its group now. */
+/** The work that a worker would lose if it left its group now. */
 public record UncommittedWork(
     RunningBatches batches, TransactionBuilder transactions, AssignedPartitions partitions) {
 

@@ -19,7 +19,7 @@ public final class CallAdmission {
   private final PartitionLifecycle lifecycle;
   private final CallSize callSize;
 
-  /** Records from this offset on may come from a recreated topic. */
+  /** Records from this offset on are held back, because they may come from a recreated topic. */
   private long checkedEnd = Long.MAX_VALUE;
 
   /**

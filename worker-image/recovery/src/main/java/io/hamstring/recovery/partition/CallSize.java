@@ -22,7 +22,7 @@ public final class CallSize {
    */
   private static final long GROWN_CEILING_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** The size of a call that was too slow is tried again after this many times its duration. */
+  /** A size that was too slow is avoided for this multiple of the failed call's duration. */
   private static final int SLOW_CEILING_FACTOR = 20;
 
   /**

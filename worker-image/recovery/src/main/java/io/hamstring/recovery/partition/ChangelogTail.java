@@ -49,7 +49,7 @@ public record ChangelogTail(String topicId, long start, long end, long bytes, Co
     return start > 0 ? Optional.of(new CopyMark(topicId, start)) : Optional.empty();
   }
 
-  /** Where the next slice begins, if a copy of this store is due or under way. */
+  /** The key at which the next part of a store copy begins, if a copy is due or in progress. */
   Optional<byte[]> nextKeyToCopy(StateSnapshot store, CopyLimits limits) {
     if (copy != null) {
       return Optional.of(copy.nextKey);

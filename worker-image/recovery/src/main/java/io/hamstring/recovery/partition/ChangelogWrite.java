@@ -93,7 +93,7 @@ public final class ChangelogWrite {
     return advancesCopy;
   }
 
-  /** Where the next slice begins; null after the last one. */
+  /** The key at which the next slice begins; null after the last slice. */
   byte[] nextKey() {
     return nextKey;
   }

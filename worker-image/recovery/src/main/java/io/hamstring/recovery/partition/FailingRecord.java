@@ -28,7 +28,7 @@ public final class FailingRecord {
     latestStartedAt = startedAt;
   }
 
-  /** Counts a failure that can lead to giving the record up. */
+  /** Counts a failure that can lead to the record being dead-lettered or skipped. */
   public void failed(boolean isProven, boolean isTimeout, int maxAttempts) {
     // Restart the count at the first proof, because an outage may have caused all earlier attempts
     // to fail.

@@ -52,7 +52,7 @@ public final class FailureHistory {
   private int outages;
   private int blocks;
 
-  /** The records up to this offset share the attempts for conflicts. */
+  /** The records up to this offset share one attempt count for conflicts. */
   private long conflictEnd = NONE;
 
   private int conflicts;

@@ -41,7 +41,7 @@ public final class FetchRetry {
     return isDelayed;
   }
 
-  /** Why nothing is fetched, or null. */
+  /** Why the partition cannot be fetched, or null. */
   PartitionWait waiting() {
     return wait;
   }

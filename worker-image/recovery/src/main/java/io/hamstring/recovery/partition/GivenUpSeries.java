@@ -30,7 +30,7 @@ public final class GivenUpSeries {
   /** The count after a batch, and the highest count reached within the batch. */
   private record Counts(int last, int highest) {}
 
-  /** With a limit of 0, nothing is counted. */
+  /** Creates the counter. A limit of 0 disables counting. */
   GivenUpSeries(
       int limit,
       Supplier<String> version,

@@ -103,7 +103,10 @@ final class Lanes {
     return isProbing;
   }
 
-  /** How many calls there are up to the last one that has started. */
+  /**
+   * The number of calls from the head of the queue up to and including the last one that has
+   * started.
+   */
   int upToLastStarted() {
     return calls.isEmpty() ? 0 : (int) Math.max(0, lastStarted - calls.getFirst().number + 1);
   }

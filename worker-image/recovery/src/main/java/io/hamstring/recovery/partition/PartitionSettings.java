@@ -78,7 +78,7 @@ public record PartitionSettings(
     return partition.topic().equals(onPoison.deadLetterTopic()) ? 0 : onPoison.maxConsecutive();
   }
 
-  /** Whether batches may grow beyond their size. */
+  /** Whether batches can grow beyond the configured batch size. */
   public boolean growsBatches() {
     return !targetBatchTime.isZero();
   }

@@ -120,7 +120,7 @@ public final class PositionCommits {
     }
   }
 
-  /** Whether a refresh waits for the next check of the changelog. */
+  /** Whether recommitting the offset is deferred until the next changelog check. */
   public boolean isRefreshDeferred() {
     return isRefreshDeferred;
   }

@@ -113,7 +113,8 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
           ? Optional.empty()
           : Optional.of(new PositionChange(Kind.RECORDS_DELETED, from, Position.at(to)));
     }
-    // The higher epoch shows that this position follows the outdated one, despite its lower offset.
+    // Use the next leader epoch to show that this position is newer than the outdated one, despite
+    // its lower offset.
     boolean isDivergence = to == lostPosition && hasLaterLeader(partition, snapshot, fetched);
     var position = isDivergence ? new Position(to, fetched.leaderEpoch() + 1) : Position.at(to);
     return Optional.of(new PositionChange(Kind.LOG_TRUNCATED, from, position));

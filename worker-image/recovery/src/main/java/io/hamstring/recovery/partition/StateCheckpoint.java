@@ -176,7 +176,7 @@ public final class StateCheckpoint {
    * Whether a changelog was written for an earlier topic with the input's name.
    *
    * @param loggedTag the {@link ChangelogUpdate#INPUT_TAG} of its last record. Earlier releases
-   *     write none; a missing offset is then the only sign.
+   *     write no tag, in which case a missing offset is the only indication.
    */
   public boolean isInputRecreated(byte[] loggedTag) {
     return loggedTag == null || inputTag == null

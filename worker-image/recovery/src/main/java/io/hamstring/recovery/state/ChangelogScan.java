@@ -56,7 +56,7 @@ final class ChangelogScan {
    */
   record Request(Partition changelog, String knownId, boolean needsValues, FoundState found) {}
 
-  /** How a turn has ended. */
+  /** The outcome of a restore turn for this scan. */
   sealed interface Outcome {}
 
   /**
@@ -70,7 +70,7 @@ final class ChangelogScan {
       ChangelogReader.Topic topic, StateSnapshot content, byte[] inputTag, ChangelogTail tail)
       implements Outcome {}
 
-  /** The known changelog ends before {@link #knownEnd}. */
+  /** The changelog was truncated: it ends before {@link #knownEnd}. */
   record Truncated() implements Outcome {}
 
   /** The changelog seems too short, and its current leader has not confirmed that. */
@@ -154,7 +154,8 @@ final class ChangelogScan {
       beginAt(0);
       return new Postponed();
     }
-    // A consumer sees neither markers nor aborted records, so each other offset counts as a marker.
+    // A consumer sees neither transaction markers nor aborted records, so every offset without a
+    // record is counted as a marker.
     long bytes = recordBytes + (end - start - records) * ChangelogTail.TRANSACTION_BYTES;
     return new Finished(
         topic, latest.content(), inputTag, new ChangelogTail(topic.id(), start, end, bytes));

@@ -15,17 +15,17 @@ final class LatestChanges {
 
   private Room room;
 
-  /** What the earlier passes have found. */
+  /** The entries collected by earlier passes. */
   private StateSnapshot content = StateSnapshot.EMPTY;
 
   private final ChangeTable byKey;
 
   private long bytes;
 
-  /** Keys are divided into buckets. Earlier passes have completed those before this one. */
+  /** The first key bucket of the current pass. Earlier passes have completed all lower buckets. */
   private int firstBucket;
 
-  /** The present pass leaves out this bucket and all later ones. */
+  /** The current pass skips this bucket and all higher ones. */
   private int endBucket = BUCKETS;
 
   /**

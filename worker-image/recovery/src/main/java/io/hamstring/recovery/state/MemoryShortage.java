@@ -21,7 +21,9 @@ record MemoryShortage(long bytes, boolean isUrgent) {
   private static final long BYTES_PER_STEP = 1 << 20;
 
   /**
-   * @param awaited the free memory that a waiting partition needs, or 0
+   * Computes the shortage.
+   *
+   * @param awaited the free memory that a blocked partition requires, or 0
    */
   static MemoryShortage of(long budget, long used, long awaited) {
     return new MemoryShortage(

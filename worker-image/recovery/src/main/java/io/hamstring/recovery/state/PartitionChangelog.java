@@ -65,7 +65,7 @@ final class PartitionChangelog {
   private boolean stopsPartition;
   private boolean wasTruncated;
 
-  /** The number of committed writes when Kafka last rejected one, or -1. */
+  /** The number of committed changelog writes at the time Kafka last rejected a write, or -1. */
   private long rejectedAfterWrites = -1;
 
   PartitionChangelog(
@@ -242,7 +242,8 @@ final class PartitionChangelog {
     checked = response.topic();
     boolean wasLogging = request.knownId() != null && !restorer.needsSource();
     if (wasLogging && (response.content() != null || checkpoint.isTruncated())) {
-      // The topic was recreated or truncated. Transactions have written to it during the turn.
+      // The topic was recreated or truncated, and transactions wrote to it during the read, so it
+      // must be read again.
       partition.stopLogging();
       return;
     }

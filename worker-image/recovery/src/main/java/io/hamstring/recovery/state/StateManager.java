@@ -57,7 +57,7 @@ public final class StateManager {
   private final StateReporter reporter;
   private final StateUsageTracker usageTracker;
 
-  /** Null if the stage has no store. */
+  /** Reads the changelogs; null if the stage has no store. */
   private final ChangelogReader reader;
 
   private final Map<Partition, Assigned> assigned = new TreeMap<>();
@@ -139,7 +139,10 @@ public final class StateManager {
           && changelog.isDue(now);
     }
 
-    /** Whether it is worth trying again although no more memory is free. */
+    /**
+     * Whether a partition that is blocked on memory is worth retrying although no more memory is
+     * free.
+     */
     boolean mayFitNow(long now) {
       boolean mayChange =
           restorer.needsSource()
@@ -404,7 +407,7 @@ public final class StateManager {
     return (state instanceof StateSnapshot store ? store : StateSnapshot.EMPTY).totals();
   }
 
-  /** Null if the stage has no store. */
+  /** The state section of the worker's report; null if the stage has no store. */
   public StateReport report() {
     if (reader == null) {
       return null;
@@ -419,7 +422,7 @@ public final class StateManager {
         usedBytes(), limit(), entries, problem.map(PartitionWait::detail).orElse(null));
   }
 
-  /** Null if the stage has no store. */
+  /** The unexpired state's memory usage; null if the stage has no store. */
   public StateUsage usage() {
     if (reader == null) {
       return null;

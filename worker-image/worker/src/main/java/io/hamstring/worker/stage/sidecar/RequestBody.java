@@ -66,7 +66,7 @@ final class RequestBody {
   private final CharsetDecoder utf8 = UTF_8.newDecoder();
   private final JsonGenerator json;
 
-  /** The length up to the last record that fits. */
+  /** The body's length up to the end of the last record that fits. */
   private int length;
 
   RequestBody(
@@ -125,7 +125,7 @@ final class RequestBody {
     return fits;
   }
 
-  /** The length with all records, including one that did not fit. */
+  /** The body's length with all records, including one that did not fit. */
   int neededBytes() {
     return buffer.size() + END.length;
   }
