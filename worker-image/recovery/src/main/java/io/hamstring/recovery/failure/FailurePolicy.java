@@ -43,7 +43,7 @@ import java.util.Optional;
 public final class FailurePolicy {
 
   /** How long a reported problem persists, so that it does not flap between failing records. */
-  private static final Duration PROBLEM_LINGERS = Duration.ofSeconds(10);
+  private static final Duration PROBLEM_RETENTION = Duration.ofSeconds(10);
 
   /**
    * An undecided record is reported after this time, even if its calls are so slow that it has
@@ -368,7 +368,7 @@ public final class FailurePolicy {
     boolean isDisproved =
         evidence.latestSuccess() != successAtReport
             && failing.stream().noneMatch(FailingRecord::timesOut);
-    if (isDisproved || (failing.isEmpty() && now - reportedAt > PROBLEM_LINGERS.toNanos())) {
+    if (isDisproved || (failing.isEmpty() && now - reportedAt > PROBLEM_RETENTION.toNanos())) {
       problem = null;
     }
     return Optional.ofNullable(problem);

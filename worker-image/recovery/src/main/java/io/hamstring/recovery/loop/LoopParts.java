@@ -67,7 +67,7 @@ final class LoopParts {
   private final Consumer<WorkerEvent> events;
 
   /**
-   * @param showsLife called periodically to signal liveness while a rebalance blocks the loop
+   * @param signalLiveness called periodically to signal liveness while a rebalance blocks the loop
    */
   LoopParts(
       WorkerSettings settings,
@@ -77,7 +77,7 @@ final class LoopParts {
       StageProcessor<Object> processor,
       LoopContext context,
       Consumer<WorkerEvent> events,
-      Runnable showsLife) {
+      Runnable signalLiveness) {
     this.events = events;
     var stage = settings.stage();
     var timeouts = settings.timeouts();
@@ -211,7 +211,7 @@ final class LoopParts {
             committer,
             recoveryRunner,
             processing,
-            showsLife);
+            signalLiveness);
     rebalanceHandler =
         new RebalanceHandler(
             context,

@@ -26,7 +26,7 @@ public final class CallAdmission {
    * The record at the head of the queue when the queue was cut to free memory, until that record
    * leaves the queue.
    */
-  private InputRecord cutBehind;
+  private InputRecord headAtQueueCut;
 
   /** The scheduler's sequence number for the partition's most recent call. */
   long lastTurn;
@@ -225,12 +225,12 @@ public final class CallAdmission {
    * it completes, because later records would be dropped again after each call.
    */
   void queueCut() {
-    cutBehind = partition.queue().peek();
+    headAtQueueCut = partition.queue().peek();
   }
 
   private boolean isCut() {
-    cutBehind = cutBehind == partition.queue().peek() ? cutBehind : null;
-    return cutBehind != null;
+    headAtQueueCut = headAtQueueCut == partition.queue().peek() ? headAtQueueCut : null;
+    return headAtQueueCut != null;
   }
 
   /** Holds back the records from this offset on until the topic ID has been verified. */

@@ -164,7 +164,8 @@ public final class StateManager {
     }
     knownEpoch = partitions.latestEpoch();
     long now = context.nanos();
-    for (var gone : assigned.values().stream().filter(one -> !isCurrent(one)).toList()) {
+    for (var gone :
+        assigned.values().stream().filter(assignment -> !isCurrent(assignment)).toList()) {
       assigned.remove(gone.partition.partition);
       gone.changelog.noteTruncation(now);
       stateToKeep(gone, now).ifPresent(state -> kept.put(gone.partition.partition, state));
@@ -174,8 +175,8 @@ public final class StateManager {
     }
   }
 
-  private boolean isCurrent(Assigned one) {
-    return partitions.find(one.partition.partition, one.partition.epoch).isPresent();
+  private boolean isCurrent(Assigned assignment) {
+    return partitions.find(assignment.partition.partition, assignment.partition.epoch).isPresent();
   }
 
   private static Optional<KeptState> stateToKeep(Assigned gone, long now) {
@@ -198,24 +199,25 @@ public final class StateManager {
     if (!assigned.isEmpty()) {
       kept.values().removeIf(state -> now - state.since() > KEEP_TIME.toNanos());
     }
-    for (var one : assigned.values()) {
-      if (reader == null && one.restorer.needsSource()) {
-        one.restorer.restoreWithoutStore();
+    for (var assignment : assigned.values()) {
+      if (reader == null && assignment.restorer.needsSource()) {
+        assignment.restorer.restoreWithoutStore();
       }
-      one.restorer.advance(consumer);
-      one.changelog.advance(consumer, now);
-      if (one.neededBytes > 0) {
-        one.lastBlockedAt = now;
-        if (freeBytes() >= one.neededBytes || (!one.restorer.needsSource() && one.mayFitNow(now))) {
-          one.neededBytes = 0;
+      assignment.restorer.advance(consumer);
+      assignment.changelog.advance(consumer, now);
+      if (assignment.neededBytes > 0) {
+        assignment.lastBlockedAt = now;
+        if (freeBytes() >= assignment.neededBytes
+            || (!assignment.restorer.needsSource() && assignment.mayFitNow(now))) {
+          assignment.neededBytes = 0;
         }
-        one.updateWait();
-      } else if (one.memoryWait != null
-          && one.partition.hasState()
-          && now - one.lastBlockedAt > MEMORY_RETRY_DELAY.toNanos()) {
+        assignment.updateWait();
+      } else if (assignment.memoryWait != null
+          && assignment.partition.hasState()
+          && now - assignment.lastBlockedAt > MEMORY_RETRY_DELAY.toNanos()) {
         // Reset the wait, because the autoscaler acts on its age and a later wait must start from
         // zero.
-        one.memoryWait = null;
+        assignment.memoryWait = null;
       }
     }
     if (reader != null) {
@@ -233,15 +235,15 @@ public final class StateManager {
     }
     kept.clear();
     var remaining = shortage();
-    for (var one : assigned.values()) {
-      remaining = remaining.shrinkIfAtRest(one.partition);
+    for (var assignment : assigned.values()) {
+      remaining = remaining.shrinkIfAtRest(assignment.partition);
     }
   }
 
   private MemoryShortage shortage() {
     long awaited = 0;
-    for (var one : assigned.values()) {
-      awaited = Math.max(awaited, one.neededBytes);
+    for (var assignment : assigned.values()) {
+      awaited = Math.max(awaited, assignment.neededBytes);
     }
     return MemoryShortage.of(limit(), usedBytes(), awaited);
   }
@@ -251,30 +253,33 @@ public final class StateManager {
    * the turn.
    */
   private void continueReading(long now) {
-    var due = assigned.values().stream().filter(one -> one.mayRead(now)).toList();
+    var due = assigned.values().stream().filter(assignment -> assignment.mayRead(now)).toList();
     if (turn == null && !due.isEmpty()) {
       var first =
           Collections.min(
-              due, Comparator.comparingLong(one -> one.changelog.nextRequestAt() - now));
+              due,
+              Comparator.comparingLong(assignment -> assignment.changelog.nextRequestAt() - now));
       isTurnShared = !first.changelog.readsAlone();
       startTurn(
           isTurnShared
-              ? due.stream().filter(one -> !one.changelog.readsAlone()).toList()
+              ? due.stream().filter(assignment -> !assignment.changelog.readsAlone()).toList()
               : List.of(first));
-    } else if (isTurnShared && due.stream().anyMatch(one -> !one.wasRequested)) {
+    } else if (isTurnShared && due.stream().anyMatch(assignment -> !assignment.wasRequested)) {
       turn.giveWay();
     }
   }
 
   private void startTurn(List<Assigned> members) {
     var scans = new LinkedHashMap<Assigned, ChangelogScan>();
-    for (var one : members) {
-      one.restorer.beforeRead();
-      if (!one.wasRequested && hasStoreOfUser() && one.partition.checkpoint.isAddedPartition()) {
-        reporter.partitionAdded(one.partition.partition);
+    for (var assignment : members) {
+      assignment.restorer.beforeRead();
+      if (!assignment.wasRequested
+          && hasStoreOfUser()
+          && assignment.partition.checkpoint.isAddedPartition()) {
+        reporter.partitionAdded(assignment.partition.partition);
       }
-      one.wasRequested = true;
-      scans.put(one, one.changelog.scan());
+      assignment.wasRequested = true;
+      scans.put(assignment, assignment.changelog.scan());
     }
     var started =
         new RestoreTurn(List.copyOf(scans.values()), limit(), usedBytes(), kept.isEmpty());
@@ -283,11 +288,11 @@ public final class StateManager {
         () -> started.run(reader),
         (outcomes, failure) -> {
           turn = null;
-          scans.keySet().removeIf(one -> !isCurrent(one));
+          scans.keySet().removeIf(assignment -> !isCurrent(assignment));
           scans.forEach(
-              (one, scan) ->
+              (assignment, scan) ->
                   turnEnded(
-                      one,
+                      assignment,
                       failure == null
                           ? outcomes.get(scan.request.changelog())
                           : new ChangelogScan.Failed(failure),
@@ -295,21 +300,22 @@ public final class StateManager {
         });
   }
 
-  private void turnEnded(Assigned one, ChangelogScan.Outcome outcome, long freeBytes) {
+  private void turnEnded(Assigned assignment, ChangelogScan.Outcome outcome, long freeBytes) {
     boolean isFinished = outcome instanceof ChangelogScan.Finished;
-    if (one.restorer.needsSource() && (isFinished || outcome instanceof ChangelogScan.Unfinished)) {
-      one.neededBytes = 0;
+    if (assignment.restorer.needsSource()
+        && (isFinished || outcome instanceof ChangelogScan.Unfinished)) {
+      assignment.neededBytes = 0;
     }
-    one.changelog.turnEnded(outcome, context.nanos());
+    assignment.changelog.turnEnded(outcome, context.nanos());
     if (outcome instanceof ChangelogScan.TooLarge tooLarge) {
-      waitForMemory(one, freeBytes, tooLarge.neededBytes());
+      waitForMemory(assignment, freeBytes, tooLarge.neededBytes());
     } else if (isFinished) {
       reporter.changelogSettings(
           assigned.values().stream()
               .flatMap(each -> each.changelog.settingsProblem().stream())
               .findFirst());
     }
-    one.updateWait();
+    assignment.updateWait();
   }
 
   /** The state for the partition's next batch. A store may grow by a share of the free memory. */
@@ -317,12 +323,12 @@ public final class StateManager {
     if (partition.checkpoint.latestState() instanceof StateSnapshot store) {
       int parallelBatches = Math.max(1, Math.min(stage.concurrency(), assigned.size()));
       long free = freeBytes();
-      var one = assigned.get(partition.partition);
-      one.freeAtBatchStart = free;
+      var assignment = assigned.get(partition.partition);
+      assignment.freeAtBatchStart = free;
       return shortage()
           .shrink(store)
           .limitedTo(store.totals().bytes() + free / parallelBatches)
-          .withRecordLimit(one.changelog.maxRecordBytes())
+          .withRecordLimit(assignment.changelog.maxRecordBytes())
           .at(context.nanos());
     }
     return partition.checkpoint.latestState();
@@ -337,39 +343,40 @@ public final class StateManager {
       partition.passSingly();
       return;
     }
-    var one = assigned.get(partition.partition);
-    waitForMemory(one, one.freeAtBatchStart, 0);
-    one.updateWait();
+    var assignment = assigned.get(partition.partition);
+    waitForMemory(assignment, assignment.freeAtBatchStart, 0);
+    assignment.updateWait();
   }
 
-  private void waitForMemory(Assigned one, long tooFewBytes, long estimate) {
+  private void waitForMemory(Assigned assignment, long tooFewBytes, long estimate) {
     if (!kept.isEmpty()) {
       kept.clear();
       return;
     }
     // Require substantially more free memory, because each attempt repeats the stage's calls.
-    one.neededBytes = Math.max(estimate, tooFewBytes + Math.max(1, share / 64));
+    assignment.neededBytes = Math.max(estimate, tooFewBytes + Math.max(1, share / 64));
     var detail =
         "the state exceeds this worker's limit of %d MiB (%d%% of its heap%s), so the worker requires more memory"
             .formatted(
                 limit() >> 20,
                 stage.stateMemory().percent(),
                 limit() < share ? ", minus its lookup tables" : "");
-    one.waitsSince = context.nanos();
-    one.memoryWait =
-        reporter.waiting(one.partition, WaitCause.STATE_MEMORY, detail, one.memoryWait);
-    reporter.log(one.partition, one.memoryWait);
+    assignment.waitsSince = context.nanos();
+    assignment.memoryWait =
+        reporter.waiting(
+            assignment.partition, WaitCause.STATE_MEMORY, detail, assignment.memoryWait);
+    reporter.log(assignment.partition, assignment.memoryWait);
   }
 
   /** Handles a changelog record that Kafka rejected. Returns whether the partition has to wait. */
   boolean changelogRejected(PartitionState partition, String reason) {
-    var one = assigned.get(partition.partition);
-    if (one == null || one.partition != partition) {
+    var assignment = assigned.get(partition.partition);
+    if (assignment == null || assignment.partition != partition) {
       return false;
     }
-    one.changelog.rejected(reason, context.nanos());
-    one.updateWait();
-    return one.changelog.stopsPartition();
+    assignment.changelog.rejected(reason, context.nanos());
+    assignment.updateWait();
+    return assignment.changelog.stopsPartition();
   }
 
   /** The memory used by all stores, including those kept for unassigned partitions. */
@@ -378,15 +385,16 @@ public final class StateManager {
       return 0;
     }
     long used = 0;
-    for (var one : assigned.values()) {
+    for (var assignment : assigned.values()) {
       used +=
           totals(
-                  one.restorer
+                  assignment
+                      .restorer
                       .kept()
                       .map(KeptState::state)
-                      .orElse(one.partition.checkpoint.latestState()))
+                      .orElse(assignment.partition.checkpoint.latestState()))
               .bytes();
-      used += one.changelog.heldBytes();
+      used += assignment.changelog.heldBytes();
     }
     for (var state : kept.values()) {
       used += totals(state.state()).bytes();
@@ -414,10 +422,13 @@ public final class StateManager {
     }
     long entries =
         assigned.values().stream()
-            .mapToLong(one -> totals(one.partition.checkpoint.committedState()).entries())
+            .mapToLong(
+                assignment -> totals(assignment.partition.checkpoint.committedState()).entries())
             .sum();
     var problem =
-        assigned.values().stream().flatMap(one -> one.changelog.problem().stream()).findFirst();
+        assigned.values().stream()
+            .flatMap(assignment -> assignment.changelog.problem().stream())
+            .findFirst();
     return reporter.report(
         usedBytes(), limit(), entries, problem.map(PartitionWait::detail).orElse(null));
   }
@@ -427,7 +438,7 @@ public final class StateManager {
     if (reader == null) {
       return null;
     }
-    long awaited = assigned.values().stream().mapToLong(one -> one.neededBytes).sum();
+    long awaited = assigned.values().stream().mapToLong(assignment -> assignment.neededBytes).sum();
     return usageTracker.update(partitions.all(), awaited, tableBytes.getAsLong());
   }
 

@@ -27,11 +27,11 @@ final class StateUsageTracker {
    */
   StateUsage update(Collection<PartitionState> assigned, long awaitedBytes, long tableBytes) {
     var stores = new ArrayList<StateUsage.Store>();
-    for (var one : assigned) {
-      if (one.hasState() && one.checkpoint.committedState() instanceof StateSnapshot store) {
+    for (var state : assigned) {
+      if (state.hasState() && state.checkpoint.committedState() instanceof StateSnapshot store) {
         stores.add(
             new StateUsage.Store(
-                one.partition.topic(), one.partition.number(), store.unexpiredBytes()));
+                state.partition.topic(), state.partition.number(), store.unexpiredBytes()));
       }
     }
     double percent =
