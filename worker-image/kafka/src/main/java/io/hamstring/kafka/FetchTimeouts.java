@@ -26,8 +26,8 @@ final class FetchTimeouts {
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
   /**
-   * Matches the node IDs of regular broker connections. Bootstrap and coordinator connections have
-   * negative or ten-digit IDs.
+   * Matches the node IDs of regular broker connections. Bootstrap and coordinator connections use
+   * other IDs.
    */
   private static final Pattern BROKER = Pattern.compile("node-(\\d{1,9})");
 

@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What the workers of a stage must know during a rollout. The operator keeps it in a ConfigMap that
- * each pod mounts. A version is the hash of a pod template.
+ * The rollout state that a stage's workers require. The operator stores it in a ConfigMap that each
+ * pod mounts. A version is the hash of a pod template.
  *
- * @param accepted the proven version, or its {@link #outdated} form; a worker that starts with
- *     another one is on trial. Empty if no worker is
+ * @param accepted the proven version, or its {@link #outdated} form; a worker that starts with any
+ *     other version runs a canary trial. If empty, no worker runs a trial
  */
 public record RolloutState(String accepted, Baseline baseline, TrialPolicy policy) {
 

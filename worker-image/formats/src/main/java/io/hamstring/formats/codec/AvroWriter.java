@@ -153,8 +153,7 @@ final class AvroWriter {
     for (var branch : candidates) {
       attempt(union, branch, json).ifPresent(bytes -> fits.put(branch, bytes));
     }
-    // A map has no "@type". It wins only if the input had a map here; otherwise a matching record
-    // wins.
+    // A map has no "@type". If a record fits too, the map wins only if the input had a map here.
     var map = named(List.copyOf(fits.keySet()), Type.MAP.getName());
     if (fits.size() > 1 && map.isPresent()) {
       countFailedBranch();
