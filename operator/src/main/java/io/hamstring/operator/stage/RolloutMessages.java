@@ -38,22 +38,25 @@ final class RolloutMessages {
   }
 
   static String failed(PlanningContext context, Failure failure) {
-    var retrial = new TrialProgress(context).runningRetrial();
-    if (retrial.isPresent()) {
-      return retrying(failure, retrial.get());
+    var retrial = new TrialProgress(context).runningRetrial().map(RolloutMessages::retrial);
+    // Without enough old workers, records may be waiting, so the way out is still needed.
+    if (retrial.isPresent() && !lacksOldWorkers(context)) {
+      return "%s. The rollout changed %s. %s; wait for the result"
+          .formatted(failure.reason(), failure.change(), retrial.get());
     }
     var needsRoom = failure.kind() == Failure.Kind.NO_ROOM && !context.stopsFirst();
-    return "%s%s. The rollout changed %s. %s %s%s"
+    return "%s%s. The rollout changed %s. %s%s %s%s"
         .formatted(
             needsRoom ? "the rollout needs capacity for one more pod: " : "",
             failure.reason(),
             failure.change(),
+            retrial.map(text -> text + ". ").orElse(""),
             context.isFailureFinal() ? "The failure is final:" : "For now,",
             outcome(context),
             needsRoom ? "; " + makeRoom(context) : wayOut(context, failure));
   }
 
-  private static String retrying(Failure failure, TrialTerms terms) {
+  private static String retrial(TrialTerms terms) {
     var why =
         switch (terms.verdict()) {
           case CONFIRMED -> "one failure on a valid record can have a temporary cause";
@@ -61,10 +64,17 @@ final class RolloutMessages {
           case PENDING, INCONCLUSIVE, UNAVAILABLE ->
               "it is not known whether the version is at fault";
         };
-    return ("%s. The rollout changed %s. A retrial is running, because %s. The version is proven"
-            + " after at least %s of processing without failures; wait for the result")
-        .formatted(
-            failure.reason(), failure.change(), why, DurationFormat.format(terms.duration()));
+    return ("A retrial is running, because %s. The version is proven after at least %s of"
+            + " processing without failures")
+        .formatted(why, DurationFormat.format(terms.duration()));
+  }
+
+  /** Whether the stage needs more workers of the proven version, and cannot get them. */
+  private static boolean lacksOldWorkers(PlanningContext context) {
+    long readyProven = context.live().readyPodsOf(context.history().proven());
+    return context.history().state() == VersionState.FAILED
+        && context.obstacle().isPresent()
+        && (context.lacksProvenWorkers() || readyProven < context.replicas());
   }
 
   /** The rest of the message, with the action after its semicolon. */
@@ -162,11 +172,8 @@ final class RolloutMessages {
     if (context.history().state() == VersionState.ROLLED_BACK) {
       return ofReturn(context);
     }
-    long readyProven = live.readyPodsOf(context.history().proven());
     var hasOldWorkers = live.podsOtherThan(context.wanted()).anyMatch(StagePod::isReady);
-    if (context.history().state() == VersionState.FAILED
-        && context.obstacle().isPresent()
-        && (context.lacksProvenWorkers() || readyProven < context.replicas())) {
+    if (lacksOldWorkers(context)) {
       return "%s, and the last proven version cannot be restored because %s"
           .formatted(
               hasOldWorkers ? "only some old workers are left" : "the records remain unprocessed",
