@@ -21,15 +21,18 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The spec with which the workers of a pipeline run. It is stored in {@code status.memory}, because an edit overwrites {@code spec} even if the edit cannot be applied.
+ * The spec with which the workers of a pipeline run. It is stored in {@code status.memory}, because
+ * an edit overwrites {@code spec} even if the edit cannot be applied.
  *
- * @param uid the pipeline's UID, so that a status restored from a backup into another resource is ignored
+ * @param uid the pipeline's UID, so that a status restored from a backup into another resource is
+ *     ignored
  * @param spec JSON, compressed with gzip and encoded with Base64
  */
 public record AppliedSpec(String uid, long generation, String spec) {
 
   /**
-   * The limit for the decompressed spec, which is more than the API server accepts for a whole object.
+   * The limit for the decompressed spec, which is more than the API server accepts for a whole
+   * object.
    */
   private static final int MAX_BYTES = 4 << 20;
 
@@ -56,30 +59,28 @@ public record AppliedSpec(String uid, long generation, String spec) {
   }
 
   /**
-   * Whether the pipeline has not been edited since this spec was applied. The resource's spec may still differ, because the API server adds the defaults of a new CRD.
+   * Whether the pipeline has not been edited since this spec was applied. The resource's spec may
+   * still differ, because the API server adds the defaults of a new CRD.
    */
   public boolean isCurrentIn(HamstringPipeline resource) {
     return Objects.equals(uid, resource.getMetadata().getUid())
         && generation == generationOf(resource);
   }
 
-  /**
-   * The last applied spec according to the stored status; empty if none was applied.
-   */
+  /** The last applied spec according to the stored status; empty if none was applied. */
   public static Optional<AppliedSpec> in(HamstringPipeline resource) {
     return stored(resource)
         .or(() -> isCurrentSpecRunning(resource) ? Optional.of(of(resource)) : Optional.empty());
   }
 
-  /**
-   * Whether the status contains an applied spec, even one that belongs to another resource.
-   */
+  /** Whether the status contains an applied spec, even one that belongs to another resource. */
   public static boolean isStoredIn(HamstringPipelineStatus status) {
     return appliedIn(status).isPresent();
   }
 
   /**
-   * Reads only the applied spec from {@code status.memory}, so that an unknown symptom from a later release cannot make it unreadable.
+   * Reads only the applied spec from {@code status.memory}, so that an unknown symptom from a later
+   * release cannot make it unreadable.
    */
   public static Optional<AppliedSpec> appliedIn(HamstringPipelineStatus status) {
     if (status == null || status.memory == null) {
@@ -111,7 +112,8 @@ public record AppliedSpec(String uid, long generation, String spec) {
   }
 
   /**
-   * Returns the pipeline with the spec whose exclusive names it owns or is about to claim; empty if its claim was refused.
+   * Returns the pipeline with the spec whose exclusive names it owns or is about to claim; empty if
+   * its claim was refused.
    */
   public static Optional<HamstringPipeline> withEffectiveSpec(HamstringPipeline resource) {
     var applied = stored(resource);

@@ -28,9 +28,12 @@ record ConfigMapUsers(KubernetesClient client) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigMapUsers.class);
 
   /**
-   * Returns the names of the ConfigMaps in use. It queries the API server, so that the operator does not have to cache ReplicaSets.
+   * Returns the names of the ConfigMaps in use. It queries the API server, so that the operator
+   * does not have to cache ReplicaSets.
+   *
    * @param deployments the Deployments that are kept
-   * @param leftOver the ConfigMaps to be deleted; pods are listed only if at least one of these is in no pod template
+   * @param leftOver the ConfigMaps to be deleted; pods are listed only if at least one of these is
+   *     in no pod template
    * @return empty if the pods or ReplicaSets cannot be listed
    */
   Optional<Set<String>> namesInUse(

@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Reads when and why a pod's worker, its sidecar or the whole pod terminated.
- */
+/** Reads when and why a pod's worker, its sidecar or the whole pod terminated. */
 final class ContainerEnds {
 
   /** Exit code of the JVM after an OutOfMemoryError. */
@@ -28,9 +26,7 @@ final class ContainerEnds {
 
   private ContainerEnds() {}
 
-  /**
-   * Whether the pod is in a terminal phase. Kubernetes keeps evicted pods, possibly for weeks.
-   */
+  /** Whether the pod is in a terminal phase. Kubernetes keeps evicted pods, possibly for weeks. */
   static boolean hasFinished(Pod pod) {
     var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
     return "Failed".equals(phase) || "Succeeded".equals(phase);
@@ -39,7 +35,8 @@ final class ContainerEnds {
   static ContainerEnd latestIn(Pod pod) {
     var latest =
         WorkerPodReader.containersOf(pod)
-            .filter(container -> isWorker(container.getName()) || isSidecar(pod, container.getName()))
+            .filter(
+                container -> isWorker(container.getName()) || isSidecar(pod, container.getName()))
             .map(ContainerEnds::endOf)
             .reduce(ContainerEnds::moreRelevant)
             .orElse(ContainerEnd.NONE);
@@ -50,7 +47,8 @@ final class ContainerEnds {
   }
 
   /**
-   * Picks the later termination. If both belong to the same crash, a container that ran out of memory is the likely cause. Otherwise the worker is picked, because its log shows the cause.
+   * Picks the later termination. If both belong to the same crash, a container that ran out of
+   * memory is the likely cause. Otherwise the worker is picked, because its log shows the cause.
    */
   private static ContainerEnd moreRelevant(ContainerEnd one, ContainerEnd other) {
     Comparator<ContainerEnd> order =
@@ -109,7 +107,8 @@ final class ContainerEnds {
   }
 
   /**
-   * When the pod finished. The {@code Ready} condition also counts, because the kubelet may have removed the containers and their timestamps.
+   * When the pod finished. The {@code Ready} condition also counts, because the kubelet may have
+   * removed the containers and their timestamps.
    */
   private static Instant finishedAt(Pod pod, ContainerEnd latest) {
     var unready =
@@ -121,7 +120,8 @@ final class ContainerEnds {
   }
 
   /**
-   * The kubelet's reason for ending the pod. Empty if a worker was evicted for exceeding a storage limit and shut down in time, because only an Event states that reason.
+   * The kubelet's reason for ending the pod. Empty if a worker was evicted for exceeding a storage
+   * limit and shut down in time, because only an Event states that reason.
    */
   private static String kubeletReason(Pod pod) {
     var status = pod.getStatus();

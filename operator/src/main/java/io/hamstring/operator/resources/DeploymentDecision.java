@@ -9,19 +9,19 @@ import java.util.Optional;
 /**
  * The fields of a Deployment that the operator can change without touching its pod template.
  *
- * @param mayRunOldTemplate whether the Deployment is scaled to these replicas even if the planned template is rejected
+ * @param mayRunOldTemplate whether the Deployment is scaled to these replicas even if the planned
+ *     template is rejected
  */
 public record DeploymentDecision(
     String name, Replicas replicas, boolean isHalted, boolean mayRunOldTemplate) {
 
   /**
-   * Annotation: the number of replicas before the operator set it to 0. It is on the Deployment, so that it changes atomically with the replica count.
+   * Annotation: the number of replicas before the operator set it to 0. It is on the Deployment, so
+   * that it changes atomically with the replica count.
    */
   public static final String REPLICAS_BEFORE_STOP = "hamstring.io/replicas-before-none";
 
-  /**
-   * Annotation that marks a Deployment as paused by the operator, not by a user.
-   */
+  /** Annotation that marks a Deployment as paused by the operator, not by a user. */
   static final String HALTED = "hamstring.io/halted";
 
   boolean stops() {
@@ -30,7 +30,9 @@ public record DeploymentDecision(
 
   /**
    * Returns a JSON merge patch; empty if the Deployment requires none.
-   * @param isApplied whether the Deployment has the planned template. If not, it stays paused, because resuming it would roll out the halted template
+   *
+   * @param isApplied whether the Deployment has the planned template. If not, it stays paused,
+   *     because resuming it would roll out the halted template
    */
   Optional<String> patchFor(Deployment live, boolean isApplied) {
     var patch = JsonNodeFactory.instance.objectNode();

@@ -19,14 +19,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reduces the memory footprint of objects before an informer caches them. The objects of one informer are mostly alike, so equal parts are shared between them. Never modify a cached object; modify a copy.
+ * Reduces the memory footprint of objects before an informer caches them. The objects of one
+ * informer are mostly alike, so equal parts are shared between them. Never modify a cached object;
+ * modify a copy.
  *
  * <p>Without compaction, these objects would take more than half of the heap.
  */
 final class ObjectCompactor {
 
   /**
-   * Identifies a shared part by its type and JSON hash. The part's own {@code hashCode} evaluates quantities, which can fail or be slow. The hash is not truncated, because a collision would mix up the pods of two tenants.
+   * Identifies a shared part by its type and JSON hash. The part's own {@code hashCode} evaluates
+   * quantities, which can fail or be slow. The hash is not truncated, because a collision would mix
+   * up the pods of two tenants.
    */
   private record Content(Class<?> type, HashCode json) {}
 
@@ -38,7 +42,8 @@ final class ObjectCompactor {
   }
 
   /**
-   * Compacts the object in place, and removes {@code managedFields}, which are large and which the operator never reads.
+   * Compacts the object in place, and removes {@code managedFields}, which are large and which the
+   * operator never reads.
    */
   <R extends HasMetadata> R compact(R object) {
     object.getMetadata().setManagedFields(List.of());

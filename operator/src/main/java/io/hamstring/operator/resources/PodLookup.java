@@ -11,9 +11,7 @@ public interface PodLookup {
   /** The pods of a stage from the informer's cache, including terminating and finished ones. */
   List<WorkerPod> podsOf(StageKey stage);
 
-  /**
-   * Whether the cache still receives changes to the pods of this namespace.
-   */
+  /** Whether the cache still receives changes to the pods of this namespace. */
   boolean isWatching(String namespace);
 
   /**

@@ -28,9 +28,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * A stage's live Deployment and its pods, reduced to what a rollout requires.
- */
+/** A stage's live Deployment and its pods, reduced to what a rollout requires. */
 public final class StageDeployment {
 
   private final Deployment deployment;
@@ -47,9 +45,7 @@ public final class StageDeployment {
     this.cache = cache;
   }
 
-  /**
-   * The cached Deployment, which must not be modified.
-   */
+  /** The cached Deployment, which must not be modified. */
   public Deployment object() {
     return deployment;
   }
@@ -72,9 +68,7 @@ public final class StageDeployment {
     return pods.stream().map(WorkerPodReader::read).toList();
   }
 
-  /**
-   * The worker settings of the pods whose version differs from the Deployment's.
-   */
+  /** The worker settings of the pods whose version differs from the Deployment's. */
   Stream<WorkerSettings> earlierSettings() {
     var versions = new HashSet<>(Set.of(version()));
     return pods.stream()
@@ -84,6 +78,7 @@ public final class StageDeployment {
 
   /**
    * The pods in the form that the rollout planner uses.
+   *
    * @param polls looks up a pod's last poll by pod name
    */
   public List<StagePod> pods(Function<String, Optional<StagePod.Poll>> polls) {
@@ -101,7 +96,9 @@ public final class StageDeployment {
 
   /**
    * The Deployment in the form that the rollout planner uses.
-   * @param proven the pod template of the proven version, if that differs from the Deployment's version
+   *
+   * @param proven the pod template of the proven version, if that differs from the Deployment's
+   *     version
    */
   public LiveStage.Deployment describe(Optional<Wiring> wiring, Optional<PodTemplateSpec> proven) {
     var status = Objects.requireNonNullElseGet(deployment.getStatus(), DeploymentStatus::new);
@@ -123,7 +120,8 @@ public final class StageDeployment {
   }
 
   /**
-   * The replica count before the operator scaled the Deployment to zero. Earlier releases did not annotate a Deployment that they created with zero replicas, so its count defaults to 1.
+   * The replica count before the operator scaled the Deployment to zero. Earlier releases did not
+   * annotate a Deployment that they created with zero replicas, so its count defaults to 1.
    */
   public OptionalInt replicasBeforeStop() {
     var metadata = deployment.getMetadata();
@@ -148,7 +146,10 @@ public final class StageDeployment {
 
   private static Optional<StartProblem> refusal(DeploymentStatus status) {
     return status.getConditions().stream()
-        .filter(condition -> "ReplicaFailure".equals(condition.getType()) && "True".equals(condition.getStatus()))
+        .filter(
+            condition ->
+                "ReplicaFailure".equals(condition.getType())
+                    && "True".equals(condition.getStatus()))
         .filter(condition -> condition.getMessage() != null)
         .map(
             condition ->
@@ -162,7 +163,8 @@ public final class StageDeployment {
   }
 
   /**
-   * Describes what the rollout changes. Note that {@code kubectl rollout restart} changes the pod template, but not the template hash.
+   * Describes what the rollout changes. Note that {@code kubectl rollout restart} changes the pod
+   * template, but not the template hash.
    */
   private String change(Optional<PodTemplateSpec> proven) {
     return proven

@@ -13,9 +13,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Describes what a rollout changes. Setting values are omitted because they may be secret.
- */
+/** Describes what a rollout changes. Setting values are omitted because they may be secret. */
 final class TemplateChange {
 
   private static final int MAX_NAMES = 5;
@@ -30,7 +28,8 @@ final class TemplateChange {
   record Version(Map<String, String> annotations, PodSpec pod, String config) {}
 
   /**
-   * Lists the changes, for example {@code the command of container worker, the setting stage.config.keyBy}.
+   * Lists the changes, for example {@code the command of container worker, the setting
+   * stage.config.keyBy}.
    */
   static String between(Version old, Version current) {
     var changes = new ArrayList<String>();

@@ -9,9 +9,7 @@ public final class Timestamps {
 
   private Timestamps() {}
 
-  /**
-   * Parses a timestamp; empty if the text is null or invalid.
-   */
+  /** Parses a timestamp; empty if the text is null or invalid. */
   public static Optional<Instant> parse(String text) {
     try {
       return Optional.ofNullable(text).map(Instant::parse);

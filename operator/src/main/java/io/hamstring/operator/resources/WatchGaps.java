@@ -19,7 +19,8 @@ final class WatchGaps {
   }
 
   /**
-   * Records the state of a namespace's watch, and returns whether it is open or closed only recently.
+   * Records the state of a namespace's watch, and returns whether it is open or closed only
+   * recently.
    */
   boolean isWorking(String namespace, boolean isOpen) {
     if (isOpen) {
