@@ -12,8 +12,8 @@ final class LookupTableHold {
   private LookupTableHold() {}
 
   /**
-   * The decision for a stage that has waited within the period over which its load was measured.
-   * That period shows the wait and not the workers' speed, so the known rate is kept.
+   * The decision for a stage that waited for a table while its load was measured. The measurement
+   * reflects the wait and not the workers' speed, so the known rate is kept.
    */
   static ScalingDecision apply(ScalingDecision before, ScalingDecision byLoad, Instant now) {
     return switch (byLoad.reason()) {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The rule of the condition {@code WorkersNotReady}. */
+/** The rule for the {@code WorkersNotReady} condition. */
 public final class WorkersSymptom {
 
   /**
@@ -25,7 +25,10 @@ public final class WorkersSymptom {
     return of(workers, List.of(), now);
   }
 
-  /** The same, counting the healthy canaries among the polled workers as ready. */
+  /**
+   * Whether the stage lacks workers, counting the healthy canaries among the polled workers as
+   * ready.
+   */
   public static ObservedCondition of(
       StageWorkerStatus workers, List<WorkerObservation> polled, Instant now) {
     long canaries = polled.stream().filter(WorkerObservation::isHealthyCanary).count();

@@ -24,13 +24,19 @@ import org.apache.kafka.common.Node;
  */
 public final class StaleBrokerGuard {
 
-  /** Of two brokers, at least one is not the suspect. */
+  /**
+   * The minimum number of brokers to ask. Of two brokers, at least one is not the suspected stale
+   * broker.
+   */
   private static final int MIN_WITNESSES = 2;
 
   /** Limits the requests of one check in a large cluster. */
   private static final int MAX_WITNESSES = 3;
 
-  /** Each broker that does not respond delays the check by a timeout. */
+  /**
+   * The most timeouts that a check tolerates, because each unresponsive broker delays it by a full
+   * timeout.
+   */
   private static final int MAX_TIMEOUTS = 2;
 
   private final BrokerRouting routing = new BrokerRouting();
@@ -46,7 +52,7 @@ public final class StaleBrokerGuard {
     UNVERIFIED
   }
 
-  /** The brokers that one broker lists. */
+  /** The broker list that one broker returned. */
   private record View(int broker, Set<Integer> listed) {}
 
   BrokerRouting routing() {
@@ -84,7 +90,7 @@ public final class StaleBrokerGuard {
     var candidates = new ArrayList<>(brokers);
     candidates.removeIf(broker -> routing.excluded().contains(broker.id()));
     Collections.shuffle(candidates);
-    // These brokers are most likely running and connected.
+    // Prefer brokers that responded recently, because they are most likely running and connected.
     candidates.sort(
         Comparator.comparing((Node broker) -> !responders.contains(broker.id()))
             .thenComparing(broker -> !formerWitnesses.contains(broker.id())));
@@ -136,7 +142,10 @@ public final class StaleBrokerGuard {
           .thenCompose(this::ask);
     }
 
-    /** Several brokers can be cut off together, so a third responder is worth asking. */
+    /**
+     * Whether to ask this broker too. Several brokers can be cut off together, so a third broker is
+     * asked if it is one of the responders.
+     */
     private boolean needsViewOf(Node broker) {
       return timeouts < MAX_TIMEOUTS
           && views.size() < MAX_WITNESSES
@@ -147,7 +156,10 @@ public final class StaleBrokerGuard {
       return views.size() >= requiredViews && !currentViews().isEmpty();
     }
 
-    /** A stale list can omit a healthy broker, so only brokers that all views list are believed. */
+    /**
+     * The views of the brokers that every view lists. Only these are trusted, because a stale
+     * broker's list can omit a healthy broker.
+     */
     private List<View> currentViews() {
       return views.stream().filter(view -> isListedIn(views, view.broker())).toList();
     }
@@ -158,7 +170,8 @@ public final class StaleBrokerGuard {
 
     Verdict verdict() {
       if (!isDecided()) {
-        // An excluded broker that has returned may be the missing witness.
+        // Readmit excluded brokers that are listed again, because the next check may need their
+        // view.
         routing.excluded().removeIf(broker -> isListedIn(views, broker));
         return Verdict.UNVERIFIED;
       }

@@ -45,7 +45,10 @@ public final class TopicConfigs {
     return number(config, RETENTION).map(millis -> millis < 0 ? UNLIMITED : millis);
   }
 
-  /** The limit by which Kafka deletes the latest value of a key, such as retention.ms=1000. */
+  /**
+   * The retention setting that lets Kafka delete even a key's latest value, such as {@code
+   * retention.ms=1000}; empty if there is none.
+   */
   public static Optional<String> deletionLimit(Config config) {
     if (!text(config, "cleanup.policy").contains("delete")) {
       return Optional.empty();

@@ -22,16 +22,19 @@ import org.apache.kafka.common.KafkaException;
 /** Asks Kafka clusters for their IDs. Each request has a thread and a client of its own. */
 public final class ClusterIdLookup implements ClusterIds {
 
-  /** The pause between two requests for one pipeline. */
+  /** The minimum interval between requests for the same pipeline. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** A slow login continues while a call times out. */
+  /**
+   * The same client is retried after a timeout, because a slow authentication continues after the
+   * call has timed out.
+   */
   private static final int CALLS_PER_CLIENT = 3;
 
   private final TelemetryStore polled;
   private final ConcurrentMap<PipelineKey, Question> questions = new ConcurrentHashMap<>();
 
-  /** Takes the IDs of running pipelines from their polls. */
+  /** Creates a lookup that takes the cluster IDs of running pipelines from their polls. */
   public ClusterIdLookup(TelemetryStore polled) {
     this.polled = polled;
   }
@@ -57,7 +60,10 @@ public final class ClusterIdLookup implements ClusterIds {
     questions.remove(pipeline);
   }
 
-  /** The requests to one cluster. A known ID stays until the cluster names another one. */
+  /**
+   * The cluster ID requests to one cluster. A known ID is kept until the cluster returns a
+   * different one.
+   */
   private static final class Question {
 
     private final KafkaCluster cluster;

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls the pipelines that have the same Kafka cluster and credentials, with one client and one
- * poll at a time. It has no thread. Its methods return at once.
+ * poll at a time. It has no thread. Its methods do not block.
  */
 final class ClusterPoller {
 
@@ -43,10 +43,13 @@ final class ClusterPoller {
   /** Pipelines that change at almost the same time are polled together. */
   private static final Duration COALESCING_DELAY = Duration.ofMillis(200);
 
-  /** With so few unchanged pipelines, a complete poll costs little more. */
+  /**
+   * If at most this many pipelines are unchanged, an extra poll covers all pipelines, which costs
+   * little more.
+   */
   static final int MAX_UNCHANGED_IN_EXTRA_POLL = 10;
 
-  /** What all pollers use. */
+  /** The dependencies shared by all pollers. */
   record Context(
       TelemetryStore store,
       Function<StageKey, List<WorkerPod>> pods,
@@ -92,7 +95,7 @@ final class ClusterPoller {
         new StaleLogEndFilter(new CurrentLeaderLookup(cluster, client::timeout, context.threads()));
     reportPoller = new WorkerReportPoller(context.workers());
     topicChanges = new TopicChangeNotifier(context.listener(), context.store());
-    // A random delay distributes the polls of different clients.
+    // A random initial delay spreads the polls of different clients over the interval.
     var interval = context.interval();
     pollAllAfter(interval.plusMillis(ThreadLocalRandom.current().nextLong(interval.toMillis())));
   }
@@ -112,8 +115,8 @@ final class ClusterPoller {
   }
 
   /**
-   * Stops polling a pipeline and drops the history of its stages, except those that another poller
-   * continues with.
+   * Stops polling a pipeline and drops the history of its stages, except for the {@code continued}
+   * stages, which another poller takes over.
    */
   void remove(PipelineKey pipeline, Set<StageKey> continued) {
     queue
@@ -127,7 +130,7 @@ final class ClusterPoller {
             });
   }
 
-  /** The result of a running poll is dropped. */
+  /** Closes the client. The result of a poll in progress is discarded. */
   void close() {
     client.close();
   }
@@ -179,8 +182,8 @@ final class ClusterPoller {
           "an unexpected error stopped a poll; the operator continues with the next one", bug);
     }
     try {
-      // Evaluate the pipelines even if the poll failed, because their old observations become
-      // unknown.
+      // Evaluate the pipelines even if the poll failed, so that outdated observations are reported
+      // as unknown.
       context.listener().onPolled(Set.copyOf(inRunningPoll));
       context.listener().onPollDuration(Duration.between(began, context.clock().instant()));
     } finally {
@@ -195,7 +198,8 @@ final class ClusterPoller {
 
   private CompletableFuture<Void> observe(List<PipelinePollConfig> polled, Scope scope) {
     var pods = podsOf(polled);
-    // The poller of reports forgets the workers that a poll does not name.
+    // A partial poll uses a temporary report poller, because a report poller forgets all workers
+    // that a poll omits.
     var reports =
         (scope == Scope.ALL ? reportPoller : new WorkerReportPoller(context.workers()))
             .pollAll(pods.values().stream().flatMap(List::stream).toList());

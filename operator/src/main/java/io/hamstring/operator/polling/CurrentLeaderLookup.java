@@ -33,7 +33,10 @@ import org.apache.kafka.common.TopicPartition;
 record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Executor threads)
     implements StaleLogEndFilter.Lookup {
 
-  /** Of two brokers, at least one is not the suspect. */
+  /**
+   * The minimum number of responses. Of two brokers, at least one is not the suspected stale
+   * leader.
+   */
   private static final int MIN_BROKERS = 2;
 
   private static final int MAX_BROKERS = 5;
@@ -77,7 +80,7 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
         .exceptionally(noClient -> Map.of());
   }
 
-  /** The client's own timeout ends each request. */
+  /** Each request is bounded by the admin client's own timeout. */
   private static CompletableFuture<Map<TopicPartition, LeaderOffsets>> readWith(
       Admin admin, Set<TopicPartition> partitions) {
     var request =

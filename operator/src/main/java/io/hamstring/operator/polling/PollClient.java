@@ -52,7 +52,7 @@ final class PollClient {
     return !isClosed;
   }
 
-  /** Null until it is open. */
+  /** The admin client, or null until {@link #open} has created it. */
   synchronized Admin admin() {
     return admin;
   }
@@ -73,7 +73,7 @@ final class PollClient {
     return staleGuard;
   }
 
-  /** Why a response was refused since the last call, if one was. */
+  /** Why the size guard refused a response since the last call, if it did. */
   Optional<ClusterConnectivity> takeRefusal() {
     return sizeGuard.takeRefusal();
   }
@@ -82,7 +82,7 @@ final class PollClient {
     return isClosed;
   }
 
-  /** Returns at once. The requests of a running poll fail. */
+  /** Closes the client without blocking. The requests of a poll in progress fail. */
   synchronized void close() {
     isClosed = true;
     closeAdmin();

@@ -114,7 +114,10 @@ final class TopicChangeNotifier {
     previous.addAll(current);
   }
 
-  /** Some tables are meant to contain only recent rows, so this has no condition. */
+  /**
+   * Reports lookup tables whose rows Kafka can delete. Some tables are meant to contain only recent
+   * rows, so this results in an Event instead of a condition.
+   */
   private static Stream<Notification> expiringTables(
       PipelinePollConfig pipeline, RetentionPoller retentions) {
     var message =

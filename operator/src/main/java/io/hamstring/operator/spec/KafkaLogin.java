@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An {@code authentication} of a spec, with all that depends on its type.
+ * An {@code authentication} section of a spec, with all the logic that depends on its type.
  *
- * @param field its path in the spec
+ * @param field the section's path in the spec
  */
 record KafkaLogin(String field, AuthenticationSpec spec) {
 
@@ -113,7 +113,8 @@ record KafkaLogin(String field, AuthenticationSpec spec) {
       problems.add(
           field, "has the type aws-msk-iam, which requires TLS", "set spec.kafka.tls to {}");
     }
-    // Only a warning, because other broker implementations may accept such a name.
+    // A non-ASCII SCRAM user name is only a warning, because other broker implementations may
+    // accept it.
     boolean isScram =
         spec.type == AuthenticationType.SCRAM_SHA_256
             || spec.type == AuthenticationType.SCRAM_SHA_512;
@@ -136,7 +137,7 @@ record KafkaLogin(String field, AuthenticationSpec spec) {
     }
   }
 
-  /** The rules of RFC 7628, so that no client fails at its login. */
+  /** Validates a SASL extension against RFC 7628, so that no client fails during authentication. */
   private void checkExtension(String name, String value, ProblemCollector problems) {
     var path = ProblemCollector.pathOf(field + ".extensions", name);
     if (!name.matches("[A-Za-z]+") || name.equals("auth")) {

@@ -6,10 +6,13 @@ import io.hamstring.contract.report.Tolerance.None;
 import io.hamstring.contract.report.Tolerance.Unknown;
 import io.hamstring.operator.telemetry.LiveStage;
 
-/** Measures how often a stage normally discards a record, as the tolerance of an ordinary trial. */
+/**
+ * Measures how often a stage normally discards a record, which becomes the failure tolerance of an
+ * ordinary trial.
+ */
 final class FailureRate {
 
-  /** The highest rate to remember is one percent. */
+  /** The fewest records per failure that are stored, which caps the rate at one percent. */
   private static final long MOST_FREQUENT = 100;
 
   private static final long RAREST = 100_000_000;
@@ -17,8 +20,8 @@ final class FailureRate {
   private static final double STEP = Math.sqrt(10);
 
   /**
-   * How many good records in a row show that no record is bad. If a rate is known, this number is
-   * multiplied by it.
+   * How many consecutive good records show that the stage has no bad records. If a rate is known,
+   * this number is multiplied by its records per failure.
    */
   private static final long EVIDENCE_FOR_NONE = 100;
 
@@ -26,8 +29,8 @@ final class FailureRate {
 
   /**
    * The number of records per discard, rounded down to half a decade: 10, 32, 100, 316 and so on. A
-   * known rate stays until the counts differ from it by clearly more than chance, because each
-   * change rewrites the ConfigMap.
+   * known rate is kept until the counts differ from it by clearly more than random variation,
+   * because each change rewrites the ConfigMap.
    */
   static Tolerance of(Tolerance known, long records, long discards) {
     if (known instanceof Measured rate) {
@@ -42,11 +45,12 @@ final class FailureRate {
   }
 
   /**
-   * The rate to remember. Only records change it, and no burst of bad ones makes it more than one
-   * percent.
+   * Returns the rate to store. It changes only as records are processed, and a burst of bad records
+   * never raises it above one percent.
    *
-   * @param records committed by the running workers of the proven version since their start
-   * @param discards those of them that were dead-lettered or skipped
+   * @param records the records that the proven version's running workers have committed since they
+   *     started
+   * @param discards how many of those records were dead-lettered or skipped
    */
   static Tolerance next(Tolerance known, long records, long discards, LiveStage.Kafka lately) {
     var rate = known;

@@ -11,15 +11,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Adds to the history of a stage what its pods and workers show now. Repeating it changes nothing.
- */
+/** Updates a stage's rollout history with the current state of its pods and workers. Idempotent. */
 final class HistoryUpdate {
 
   private HistoryUpdate() {}
 
   /**
-   * The history of a stage for which none is stored. A version that runs already counts as proven.
+   * The history of a stage for which none is stored. A version that is already running counts as
+   * proven.
    */
   static RolloutHistory initial(StageRequest request, LiveStage live) {
     if (live.deployment().isPresent()) {
@@ -45,7 +44,8 @@ final class HistoryUpdate {
     var context = before.with(withUsualWork(withProof(before), before.live()));
     context = context.with(context.history().withFailedSpec(FailedSpec.update(context)));
     var trial = context.history().trial();
-    // Another worker of a version that has just been proven may still report a failure.
+    // Exclude a version that has just been proven, because another of its workers may still report
+    // a failure.
     var isTried =
         trial != null && trial.version().equals(context.wanted()) && !context.isWantedProven();
     if (isTried) {
@@ -72,7 +72,7 @@ final class HistoryUpdate {
     if (history.state() == VersionState.FIRST) {
       return history.withProofOf(live.hasReadyPods() ? runningVersion(live) : context.wanted());
     }
-    // The Deployment's version may prove itself just while the next one is applied.
+    // The Deployment's version may pass its trial just as the next version is being applied.
     for (var version : List.of(context.wanted(), live.version())) {
       if (version.equals(history.proven())) {
         return history;
@@ -177,8 +177,9 @@ final class HistoryUpdate {
   }
 
   /**
-   * The failure that the wanted version shows now, if the Deployment has that version. Once it has
-   * been ready, a lost node or an outage of Kafka does not count against it.
+   * The failure that the wanted version shows now, if the Deployment has that version. Once one of
+   * the version's pods has been ready, a lost node or a Kafka outage does not count against the
+   * version.
    */
   private static Optional<Failure> currentFailure(PlanningContext context) {
     var version = context.wanted();
@@ -204,8 +205,8 @@ final class HistoryUpdate {
   }
 
   /**
-   * The kind of failure that a start problem causes. A crash counts as a failure at records,
-   * because a record may be what ends the process.
+   * The kind of failure that a start problem causes. A crash counts as a failure on records,
+   * because a record may have caused it.
    */
   private static Failure.Kind kindOf(StartProblem problem) {
     return switch (problem.kind()) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param pending the records of the failure that has no verdict yet
  * @param provenFailingSince null unless a proven worker is failing, or was seen failing during the
  *     pending failure
- * @param verdict on the latest failure; pending before the first one
+ * @param verdict the verdict on the latest failure; {@code PENDING} before the first failure
  * @param isFinal whether the operator has stopped retrying the version
  * @param isInherited whether the same spec failed in an earlier rollout
  */
@@ -73,7 +73,8 @@ public record RecordFailures(
       return reported;
     }
     var current = proven.discardsByProcess();
-    // A canary that has not answered may have failed already, so later discards must stay visible.
+    // Keep the stored counts while a canary has not responded. It may already have failed, and
+    // discards after that failure must remain visible.
     var keepsCounts =
         counts.areObserved()
             && reported.pending.isEmpty()

@@ -10,17 +10,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All that the operator remembers about the versions of a stage.
+ * Everything that the operator stores about the versions of a stage.
  *
  * @param proven the last proven version
  * @param trial null while the version of the spec is the proven one
- * @param failures the latest versions that have failed and done no real work since
+ * @param failures the latest versions that have failed and not recovered since
  * @param room null unless this rollout stops an old worker first
- * @param predecessor name of the stage that has the proven version; null if it is this one
+ * @param predecessor name of the stage that has the proven version; null unless the stage was
+ *     renamed
  * @param tolerance what the {@link FailureRate} of the proven versions allows an ordinary trial
- * @param outputs null if nothing is known about them
+ * @param outputs what is known about the proven version's output, or null
  * @param previous the version that was proven before the current one, or null
- * @param failedSpec the latest spec that has failed on valid records next to this proven version,
+ * @param failedSpec the latest spec that has failed on valid records alongside this proven version,
  *     or null
  */
 public record RolloutHistory(
@@ -50,13 +51,14 @@ public record RolloutHistory(
   /**
    * A version that is not proven yet, and what is known about its trial.
    *
-   * @param version the one that the spec has
+   * @param version the version on trial
    * @param hasStarted whether one of its pods has been ready
    * @param hasWrittenState whether the stage's state comes from a version that is not proven
    * @param isOutdated whether the values of the proven version's Secrets have changed, even if they
-   *     are the same again
-   * @param brokenSince since when no pod of the proven version is ready although Kafka answers
-   * @param rolledBackAt null unless the proven version was brought back
+   *     have since changed back
+   * @param brokenSince since when no pod of the proven version has been ready although Kafka
+   *     responds
+   * @param rolledBackAt when the stage was rolled back to the proven version, or null
    * @param isSpecUnchanged whether an upgrade, a Secret or a restart created the version, with no
    *     spec edit since the proven one
    */
@@ -117,20 +119,20 @@ public record RolloutHistory(
   /**
    * Why a version has failed.
    *
-   * @param change what the version changes, in words
+   * @param change a description of what the version changes
    */
   public record Failure(String version, Kind kind, String change, String reason) {
 
-    /** The kinds of failure, which differ in what ends them. */
+    /** The kinds of failure, which differ in what clears them. */
     public enum Kind {
-      /** The pods do not start. This ends when a pod is ready. */
+      /** The pods do not start. This clears when a pod is ready. */
       START,
       /**
-       * The cluster has no room for a new pod. This ends when a pod is ready, or an old one is
-       * stopped for it.
+       * The cluster has no capacity for a new pod. This clears when a pod is ready, or an old pod
+       * is stopped to make room.
        */
       NO_ROOM,
-      /** The workers fail at records or crash. This ends only when the version is proven. */
+      /** The workers fail on records or crash. This clears only when the version is proven. */
       RECORDS
     }
   }
@@ -138,7 +140,7 @@ public record RolloutHistory(
   /**
    * A rollout that stops an old worker first to make room for this version.
    *
-   * @param isRequested whether an annotation asks for it
+   * @param isRequested whether the {@code stop-first} annotation requested it
    */
   public record Room(String version, boolean isRequested, Instant since) {}
 
@@ -153,7 +155,7 @@ public record RolloutHistory(
     return proven(version).in(VersionState.FIRST, null);
   }
 
-  /** The history of a stage that takes over from one with another name. */
+  /** The history of a renamed stage, which takes over from its predecessor. */
   static RolloutHistory succeeding(LiveStage.Predecessor other) {
     return new RolloutHistory(
         VersionState.PROVEN,
@@ -168,7 +170,7 @@ public record RolloutHistory(
         null);
   }
 
-  /** Whether a pod of the proven version may have started with other values from Secrets. */
+  /** Whether a pod of the proven version may have started with different Secret values. */
   public boolean hasOutdatedProof() {
     return trial != null && trial.isOutdated();
   }
@@ -197,12 +199,12 @@ public record RolloutHistory(
     return failures.stream().filter(failure -> failure.version().equals(version)).findFirst();
   }
 
-  /** The same in another state; {@code nextTrial} may be null. */
+  /** Returns a copy with a different state and trial. {@code nextTrial} may be null. */
   public RolloutHistory in(VersionState next, Trial nextTrial) {
     return with(next, nextTrial, failures, room);
   }
 
-  /** The same with another rollout that stops an old worker first, or with none. */
+  /** Returns a copy with a different {@link Room}, which may be null. */
   public RolloutHistory with(Room other) {
     return with(state, trial, failures, other);
   }
@@ -234,8 +236,9 @@ public record RolloutHistory(
   }
 
   /**
-   * The history with this version as the proven one. Of the former proven version, it keeps only
-   * the hash, the failure rate, until new records change that, and whether it had outputs.
+   * The history with this version as the proven one. Only three facts about the formerly proven
+   * version are kept: its hash, whether it produced output, and its failure rate, until new records
+   * change that rate.
    */
   RolloutHistory withProofOf(String version) {
     var others = withoutFailureOf(version).failures;

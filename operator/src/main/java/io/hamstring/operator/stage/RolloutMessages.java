@@ -77,7 +77,7 @@ final class RolloutMessages {
         && (context.lacksProvenWorkers() || readyProven < context.replicas());
   }
 
-  /** The rest of the message, with the action after its semicolon. */
+  /** The end of the failure message, in which the recommended action follows a semicolon. */
   private static String wayOut(PlanningContext context, Failure failure) {
     if (context.isRenewing()) {
       return "; fix the Secret. The last proven version has failed with its new values. If only the latest spec can use them, annotate the pipeline with %s=%s@%s"
@@ -128,8 +128,9 @@ final class RolloutMessages {
   }
 
   /**
-   * Compares the failure with the former share, if the stage waits at a record and bad records are
-   * normal for it. One of them may come so early that it fails a good version.
+   * Compares the version's failures with the previous version's failure rate, if the stage is
+   * blocked on a record and bad records are normal for it. A bad record that arrives early in a
+   * trial can fail a good version.
    */
   private static Optional<String> comparison(PlanningContext context, Failure failure) {
     var live = context.live();
@@ -158,7 +159,7 @@ final class RolloutMessages {
 
   /**
    * The advice on how to try the failed version again; empty if none is needed. The operator does
-   * not retry a version that needs the place of a working pod.
+   * not retry a version if that requires stopping a working pod.
    */
   private static String retry(PlanningContext context, Failure failure) {
     return context.history().state() == VersionState.ROLLED_BACK && context.stopsFirst()

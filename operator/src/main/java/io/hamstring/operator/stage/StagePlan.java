@@ -8,14 +8,14 @@ import io.hamstring.operator.telemetry.StageRollout;
 import java.util.Optional;
 
 /**
- * What a stage should be now. The applier writes it, and the status prints it.
+ * The desired state of a stage, which the applier writes to Kubernetes and the status reports.
  *
- * @param message why it is in this phase, and what a user can do; may be empty
- * @param rollout the phase that it would have if nothing else had stopped or removed it
- * @param version the one that its Deployment gets
- * @param mayRunOldTemplate whether the Deployment starts and scales with the template that it has,
- *     if Kubernetes refuses that of this version
- * @param predecessorReplicas for the stage that it replaces under another name
+ * @param message why the stage is in this phase, and what a user can do; may be empty
+ * @param rollout the phase that the stage would have if it were not stopped or removed
+ * @param version the version to apply to the Deployment
+ * @param mayRunOldTemplate whether the Deployment starts and scales with its existing pod template
+ *     if Kubernetes rejects this version's template
+ * @param predecessorReplicas the replica count of the stage that this one replaces after a rename
  */
 public record StagePlan(
     StagePhase phase,
@@ -31,8 +31,8 @@ public record StagePlan(
     StageRollout progress) {
 
   /**
-   * The version of the spec, or the {@linkplain FailedSpec renewal} that precedes it. While it is
-   * queued or rolled back, the Deployment has another one.
+   * The version of the spec, or the {@linkplain FailedSpec renewal} that precedes it. While this
+   * version is queued or rolled back, the Deployment has a different one.
    */
   public String wantedVersion() {
     return history.trial() == null ? version : history.trial().version();
@@ -53,7 +53,7 @@ public record StagePlan(
     };
   }
 
-  /** The same without workers. The trial and the fallback stay. */
+  /** Returns this plan without workers. The trial and the rollback target are preserved. */
   StagePlan asleep(Replicas none) {
     return new StagePlan(
         StagePhase.SLEEPING,

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Decides for one stage which version runs, with how many workers, and why. It is a pure function
- * of what is asked, what runs, what is remembered, and the time.
+ * of the request, the live state, the stored history and the time.
  */
 public final class StagePlanner {
 
@@ -36,7 +36,7 @@ public final class StagePlanner {
    * Plans the next state of a stage.
    *
    * @param stored the history of the last plan that was written
-   * @param hasTurn whether few enough other stages roll out
+   * @param hasTurn whether the stage has a rollout slot
    */
   public static StagePlan plan(
       StageRequest request,
@@ -81,8 +81,9 @@ public final class StagePlanner {
   }
 
   /**
-   * Workers with another wiring would read or write where the spec no longer wants it. A replay
-   * waits until the spec is applied, and workers must not move on before it.
+   * The old pod template must not run if its wiring differs, because its workers would read or
+   * write topics that the spec no longer uses. Nor must it run during an open replay, which waits
+   * for the spec to be applied, because the workers must not advance before the replay.
    */
   private boolean mayRunOldTemplate() {
     return context.keepsWiring() && !request.hasOpenReplay();
@@ -110,12 +111,15 @@ public final class StagePlanner {
                     problem.reason()));
   }
 
-  /** Whether the Deployment has its version already, and Kubernetes has old pods left. */
+  /**
+   * Whether the Deployment already has the target version, and Kubernetes still has old pods to
+   * replace.
+   */
   private boolean isReplacingPods() {
     return live.version().equals(context.target()) && context.isReplacingFor(live.version());
   }
 
-  /** What overrides the rollout in the status. */
+  /** The status of a removed, stopped or suspended stage, which overrides the rollout status. */
   private Optional<Status> stop() {
     if (request.source() == StageRequest.Source.REMOVED) {
       return Optional.of(new Status(StagePhase.DRAINING, ""));
@@ -213,7 +217,7 @@ public final class StagePlanner {
 
   /**
    * Whether the stage stops its pods during a rollback to its predecessor. The failed pods would
-   * take partitions and room from the predecessor.
+   * take partitions and cluster capacity from the predecessor.
    */
   private boolean isStoppedForPredecessor() {
     return returnsToPredecessor()

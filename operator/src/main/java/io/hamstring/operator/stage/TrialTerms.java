@@ -53,7 +53,10 @@ record TrialTerms(PlanningContext context, Trial trial) {
     };
   }
 
-  /** The verdict on the latest failure. After a confirmed one, it never becomes unavailable. */
+  /**
+   * The verdict on the latest failure. After a confirmed failure, the verdict no longer becomes
+   * {@code UNAVAILABLE} for lack of proven workers.
+   */
   Verdict verdict() {
     var hasFailedOnValidRecords = trial.recordFailures().confirmed() > 0 || context.hasSpecFailed();
     return !unblocksProvenCode() && (hasFailedOnValidRecords || canProvenWorkersJudge())
@@ -78,7 +81,8 @@ record TrialTerms(PlanningContext context, Trial trial) {
     if (trial.baseline().tolerance() instanceof Tolerance.Measured recent) {
       return recent;
     }
-    // One bad record must not fail a lone version if that would stop the stage, or may be normal.
+    // If no other version can take over, a single bad record must not fail the trial when a
+    // rollback is impossible, which would stop the stage, or when bad records may be normal.
     var remembered = context.history().tolerance();
     var mayHaveBadRecords =
         remembered instanceof Tolerance.Unknown
@@ -99,7 +103,11 @@ record TrialTerms(PlanningContext context, Trial trial) {
         && !areStuck;
   }
 
-  /** A blocked version can show neither its failure rate nor whether a later record is valid. */
+  /**
+   * Whether the version changes only {@code onPoison} while the proven version is blocked on a
+   * record. A blocked version can show neither its failure rate nor whether a later record is
+   * valid.
+   */
   private boolean unblocksProvenCode() {
     return isOnPoisonOnly() && !trial.baseline().blocked().isEmpty();
   }
@@ -108,7 +116,10 @@ record TrialTerms(PlanningContext context, Trial trial) {
     return context.live().fallback().filter(LiveStage.Fallback::differsOnlyInOnPoison).isPresent();
   }
 
-  /** Whether the version on trial has nobody to leave its partitions to. */
+  /**
+   * Whether the version on trial has no workers of another version that could take over its
+   * partitions.
+   */
   boolean isAlone() {
     var others = context.live().podsOtherThan(trial.version());
     if (context.history().state() == VersionState.ROLLED_BACK) {

@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 /**
  * The table of all transitions between the states of a stage's version.
  *
- * <p>A failure at records ends only with proof, so a pause of the traffic does not end it. A
- * failure to start ends when a pod is ready. A {@linkplain RecordFailures final failure} stays in
- * {@code ROLLED_BACK} until the version is replaced or trusted.
+ * <p>A failure on records clears only when the version is proven, so a pause in traffic does not
+ * clear it. A start failure clears when a pod is ready. A {@linkplain RecordFailures final failure}
+ * stays in {@code ROLLED_BACK} until the version is replaced or trusted.
  */
 final class VersionTransitions {
 

@@ -34,8 +34,8 @@ record WorkerEvidence(LiveStage live, String version) {
   private static final int MAX_DETAIL = 200;
 
   /**
-   * How long a worker of an earlier release must be ready to prove its version: with output
-   * records, and without.
+   * How long a worker of an earlier release must be ready to prove its version: {@code
+   * AFTER_OUTPUT} if it has produced output, and {@code WITHOUT_OUTPUT} otherwise.
    */
   private static final Duration AFTER_OUTPUT = Duration.ofSeconds(10);
 
@@ -75,7 +75,7 @@ record WorkerEvidence(LiveStage live, String version) {
         && pod.readySince().filter(since -> !now.isBefore(since.plus(period))).isPresent();
   }
 
-  /** A failure that a worker of this version reports. A failure at records takes precedence. */
+  /** A failure that a worker of this version reports. A failure on records takes precedence. */
   Optional<WorkerFailure> failure() {
     return live.podsOf(version)
         .flatMap(pod -> pod.report().flatMap(report -> failureIn(pod, report)).stream())
@@ -147,13 +147,19 @@ record WorkerEvidence(LiveStage live, String version) {
             && report.recovery().cause() == FailureKind.PROCESSOR_UNAVAILABLE;
   }
 
-  /** Whether it has a pod that is not known to be on trial, and so applies {@code onPoison}. */
+  /**
+   * Whether this version has a pod that is not known to be on trial, and therefore applies {@code
+   * onPoison}.
+   */
   boolean hasTrustedPod() {
     return live.podsOf(version)
         .anyMatch(pod -> pod.report().filter(one -> one.diagnostics().awaitsProof()).isEmpty());
   }
 
-  /** Whether it has pods, and each answered the last poll, even if it is not ready. */
+  /**
+   * Whether this version has pods, and all of them responded to the last poll, even if they are not
+   * ready.
+   */
   boolean isFullyObserved() {
     return reports().findAny().isPresent()
         && live.podsOf(version)
@@ -172,7 +178,7 @@ record WorkerEvidence(LiveStage live, String version) {
     return live.podsOf(version).noneMatch(pod -> pod.isReady() && pod.report().isEmpty());
   }
 
-  /** The number of partitions that wait at a failing record. */
+  /** The number of partitions that are blocked by a failing record. */
   long blockedRecords() {
     return reports()
         .flatMap(report -> report.partitions().stream())
@@ -185,7 +191,9 @@ record WorkerEvidence(LiveStage live, String version) {
     return reports().mapToLong(report -> report.counters().recordsIn()).sum();
   }
 
-  /** Whether a worker of any other version has committed state. A discarded record has none. */
+  /**
+   * Whether a worker of any other version has committed state. A discarded record writes no state.
+   */
   boolean haveOthersWrittenState() {
     return live.podsOtherThan(version)
         .flatMap(pod -> pod.report().stream())
@@ -194,7 +202,10 @@ record WorkerEvidence(LiveStage live, String version) {
         .anyMatch(counters -> counters.recordsIn() > counters.deadLettered() + counters.skipped());
   }
 
-  /** Whether its workers have all partitions and wait in none, so they can use the state. */
+  /**
+   * Whether this version's workers own all partitions and none is blocked, which shows that they
+   * can use the state.
+   */
   boolean servesAllPartitions() {
     var partitions = reports().flatMap(report -> report.partitions().stream()).toList();
     return !partitions.isEmpty()
@@ -208,8 +219,8 @@ record WorkerEvidence(LiveStage live, String version) {
   /**
    * Adds the blocked records, failure rate and batch time of this version to the baseline of a
    * trial. Earlier blocked records stay, because an old worker no longer reports a partition that a
-   * new one has taken. A worker that has started with other Secrets is on trial itself, so its
-   * blocked records do not count.
+   * new one has taken. A worker that has started with different Secret values is on trial itself,
+   * so its blocked records do not count.
    */
   Baseline extend(Baseline before, String onTrial) {
     var blocked = new TreeSet<>(before.blocked());
@@ -268,7 +279,10 @@ record WorkerEvidence(LiveStage live, String version) {
         .orElse(known);
   }
 
-  /** The {@link FailureRate} to remember. A worker on trial cannot show it. */
+  /**
+   * Returns the {@link FailureRate} to store. Workers on trial are ignored, because they cannot
+   * show the normal rate.
+   */
   Tolerance failureRateAfter(Tolerance known) {
     var counters =
         reports()
@@ -282,7 +296,10 @@ record WorkerEvidence(LiveStage live, String version) {
         .orElse(known);
   }
 
-  /** The history to remember. A ready worker without a report may have all the outputs. */
+  /**
+   * Returns the output history to store. It is unchanged while a ready worker has not reported,
+   * because that worker may have produced all the output.
+   */
   OutputHistory outputsAfter(OutputHistory known) {
     if (!haveAllReported()) {
       return known;
@@ -292,8 +309,8 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * Why a ready worker must not replace an old one. Workers that run a trial decide that by their
-   * readiness, so this concerns only those whose report shows a release without trials.
+   * Why a ready worker must not replace an old one. Workers that run a trial signal this through
+   * their readiness, so this applies only to workers of a release without trials.
    */
   Optional<String> haltReason() {
     return live.podsOf(version)
@@ -323,7 +340,8 @@ record WorkerEvidence(LiveStage live, String version) {
     if (report.state() != WorkerReport.WorkerState.RUNNING || report.memberId() == null) {
       return Optional.of("is not in the group");
     }
-    // A worker commits the start position of a partition before it processes the first record.
+    // Use the record count instead of the offsets, because a worker commits a partition's start
+    // position before it processes the first record.
     return poll.partitionWithLag()
         .filter(any -> report.counters().recordsIn() == 0)
         .map(partition -> "has committed no records although records are waiting in " + partition);

@@ -55,7 +55,10 @@ public final class StateEvaluator {
     this.telemetryConfig = telemetryConfig;
   }
 
-  /** Restores the history of the stages. The first reconciliation needs it to check an edit. */
+  /**
+   * Restores the stages' observation windows from the status. The first reconciliation requires
+   * them to check an edit.
+   */
   public void restoreWindows(HamstringPipeline resource) {
     PersistedState.restoreWindows(
         resource.getStatus(), ManagedPipelines.keyOf(resource), telemetryStore);
@@ -64,7 +67,7 @@ public final class StateEvaluator {
   /**
    * The state after a reconciliation.
    *
-   * @param before null for the first one, which continues from the stored status
+   * @param before null for the first reconciliation, which continues from the stored status
    */
   public PipelineState afterReconcile(
       PipelineState before,
@@ -79,7 +82,7 @@ public final class StateEvaluator {
     var running = outcome.runningPipeline();
     var written = written(resource, before, now);
     var workers = withScaleUps(workersOf(running, plans, scaling), before, now);
-    // Until now, there may have been no stages to observe.
+    // If no pipeline was running before, there were no stages to observe.
     var isFirstObservation = before == null || before.pipeline().isEmpty() && running != null;
     var names = workers.stream().map(StageWorkerStatus::stage).toList();
     return observe(
@@ -97,9 +100,9 @@ public final class StateEvaluator {
   }
 
   /**
-   * The status that the operator wrote last is valid until somebody else changes the resource. The
-   * API server may have dropped fields that its CRD lacks, and would do so again. The values of an
-   * earlier operator are as recent as our own.
+   * The status that the operator wrote last stays the baseline until someone else changes the
+   * resource, because the API server may have pruned fields that its CRD lacks and would prune them
+   * again. A status from a previous operator process counts as just written.
    */
   private static WrittenStatus written(
       HamstringPipeline resource, PipelineState before, Instant now) {
@@ -261,7 +264,11 @@ public final class StateEvaluator {
     };
   }
 
-  /** The Deployments and plans of a suspension are known a moment before its pipeline. */
+  /**
+   * Determines whether the pipeline is active, suspended or scaled to zero. The plans are checked
+   * too, because the Deployments and plans reflect a suspension slightly before {@code pipeline}
+   * does.
+   */
   static Activity activity(
       Pipeline pipeline, List<StageWorkerStatus> workers, List<StagePhase> phases) {
     if (pipeline == null) {
@@ -332,7 +339,7 @@ public final class StateEvaluator {
     return rollout.applyTo(found, stage, window, thresholds, now, active);
   }
 
-  /** If a rule fails, the symptoms of the stage are unknown. */
+  /** Evaluates the symptoms of one stage. If a rule throws, they are unknown. */
   private Map<SymptomType, ObservedCondition> symptoms(
       Pipeline pipeline,
       PipelineStage stage,

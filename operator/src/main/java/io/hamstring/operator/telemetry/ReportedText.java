@@ -3,7 +3,7 @@ package io.hamstring.operator.telemetry;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.UrlPasswords;
 
-/** Limits the texts of workers and brokers, so that they fit into the memory and the status. */
+/** Truncates text reported by workers and brokers, so that it fits in memory and in the status. */
 public final class ReportedText {
 
   private static final int MAX_CHARACTERS = 1500;

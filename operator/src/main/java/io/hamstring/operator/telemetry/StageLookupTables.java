@@ -68,8 +68,8 @@ public record StageLookupTables(List<WorkerObservation> workers) {
   }
 
   /**
-   * The wait of a worker that answered the latest poll. The wait of a canary does not count while
-   * the stage has other workers, because it does not delay their records.
+   * A wait for a lookup table that a worker reported in the latest poll. The wait of a canary does
+   * not count while the stage has other workers, because it does not delay their records.
    */
   public Optional<LookupReport.Wait> currentWait() {
     var answering = workers.stream().filter(WorkerObservation::hasNewReport).toList();

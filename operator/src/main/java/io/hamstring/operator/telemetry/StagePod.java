@@ -10,7 +10,8 @@ import java.util.Optional;
  * A pod that runs or is about to.
  *
  * @param readySince empty unless it is ready
- * @param problem as Kubernetes reports it, or else the worker's wait for a lookup table
+ * @param problem the start problem that Kubernetes reports, or otherwise the worker's wait for a
+ *     lookup table
  * @param poll empty until the operator has polled its worker
  */
 public record StagePod(

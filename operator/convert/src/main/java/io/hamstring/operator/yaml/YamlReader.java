@@ -31,19 +31,24 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * Reads the YAML files of users for all commands: version 1.1 with aliases and merges, but dates
- * and times stay text. It refuses a file beyond the {@link YamlLimits}.
+ * Reads users' YAML files for all commands, as YAML 1.1 with aliases and merge keys, except that
+ * dates and times remain strings. A file that exceeds the {@link YamlLimits} is rejected.
  */
 public final class YamlReader {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** It searches the text, because a file with a syntax error has no documents. */
+  /**
+   * Detects a Secret in the raw text, because a file with a syntax error has no parsed documents.
+   */
   private static final Pattern SECRET = Pattern.compile("(?i)kind\\W{1,9}secret\\b");
 
   /** The program whose rules apply. */
   private enum Dialect {
-    /** It reads y and n as booleans, refuses a repeated key, and unpacks a {@code List}. */
+    /**
+     * Reads {@code y} and {@code n} as booleans, rejects duplicate keys, and unpacks a {@code
+     * List}.
+     */
     KUBECTL,
     /** The last value of a repeated key counts. */
     HAMSTRING
@@ -71,12 +76,17 @@ public final class YamlReader {
     }
   }
 
-  /** Reads all documents of a stream as kubectl does. Messages call it {@code file}. */
+  /**
+   * Reads all documents of a stream as kubectl does. Error messages refer to the stream as {@code
+   * file}.
+   */
   public static List<YamlDocument> read(String file, InputStream content) throws IOException {
     return new YamlReader(file, Dialect.KUBECTL).documents(content);
   }
 
-  /** Reads a configuration as HAMSTRING does. An empty one is a missing node. */
+  /**
+   * Reads a configuration as HAMSTRING does. An empty configuration yields a {@link MissingNode}.
+   */
   public static JsonNode readConfig(String file, InputStream content) throws IOException {
     var documents =
         new YamlReader(file, Dialect.HAMSTRING)
@@ -134,7 +144,8 @@ public final class YamlReader {
       return "%s; check the indentation and quotes here:%n%s"
           .formatted(problem, error.getProblemMark().get_snippet());
     }
-    // The parser takes such a value for an alias or a tag, and names it.
+    // The parser mistakes a value that begins with * or ! for an alias or a tag, and quotes it in
+    // its message.
     return problem.contains("alias") || problem.contains("tag")
         ? "put a value that begins with * or ! in quotes"
         : problem
@@ -200,7 +211,10 @@ public final class YamlReader {
       return object;
     }
 
-    /** The mapping's own fields, and those that it merges in. The parser's merges have no limit. */
+    /**
+     * The mapping's own fields, and those that it merges in. Merge keys are resolved here, because
+     * the parser would resolve them without a limit.
+     */
     private Map<String, NodeTuple> fields(MappingNode mapping, String prefix, int depth)
         throws IOException {
       var fields = new LinkedHashMap<String, NodeTuple>();
@@ -242,7 +256,7 @@ public final class YamlReader {
 
     private Object scalar(ScalarNode node) throws IOException {
       var text = node.getValue();
-      // An empty text costs time too.
+      // An empty string counts as one character, because it also takes time to process.
       limits.countText(node.getStartMark(), text.isEmpty() ? " " : text);
       if (dialect == Dialect.KUBECTL && node.isPlain() && text.matches("[yYnN]")) {
         return "y".equalsIgnoreCase(text);
@@ -255,10 +269,13 @@ public final class YamlReader {
     }
   }
 
-  /** Gives single values their types. */
+  /** Converts scalar nodes to typed values. */
   private static final class Scalars extends SafeConstructor {
 
-    /** A longer text is no number, and would take long to convert. */
+    /**
+     * The maximum length of a number. Longer text stays a string, because converting it would be
+     * slow.
+     */
     private static final int MAX_NUMBER = 1_024;
 
     private Scalars() {

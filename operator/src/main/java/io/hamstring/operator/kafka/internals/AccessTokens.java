@@ -18,9 +18,9 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Gets the OAuth tokens of a client without delaying other clients. Kafka holds one lock for the
- * whole JVM while a new client logs in, and while a closing client waits for the renewal of its
- * token. So the first token is fetched before the login, and each renewal can be interrupted.
+ * Retrieves a client's OAuth tokens without blocking other clients. Kafka holds a JVM-wide lock
+ * while a new client logs in, and while a closing client waits for a token refresh. The first token
+ * is therefore fetched before the login, and each refresh can be interrupted.
  */
 public final class AccessTokens implements JwtRetriever {
 
@@ -31,7 +31,7 @@ public final class AccessTokens implements JwtRetriever {
 
   private final JwtRetriever source = new DefaultJwtRetriever();
   private Object url;
-  // Null once the login has used it.
+  // The prefetched token; null once the login has used it.
   private Password firstToken;
 
   /**
@@ -85,7 +85,7 @@ public final class AccessTokens implements JwtRetriever {
     }
   }
 
-  /** It has no cause, because the status shows the message of the deepest one. */
+  /** Creates an exception without a cause, because the status shows the root cause's message. */
   private JwtRetrieverException failure(String reason) {
     return new JwtRetrieverException(TokenFailures.NO_TOKEN + " from " + url + ": " + reason);
   }

@@ -46,7 +46,10 @@ public final class BrokerRouting {
     slowestResponseMillis.accumulateAndGet(millis, Math::max);
   }
 
-  /** Bootstrap servers have negative IDs, and only supply the first broker list. */
+  /**
+   * Records a response. Bootstrap connections, which have negative IDs, are ignored because they
+   * only supply the first broker list.
+   */
   void onResponse(String connectionId) {
     int id = Integer.parseInt(connectionId);
     if (id >= 0) {

@@ -19,14 +19,17 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
- * Gives up a TCP connection after the {@link ConnectTimeouts}. Kafka's own settings for that would
- * also limit TLS and the login, which may take much longer. It also applies the {@link
- * BrokerRouting}.
+ * Aborts a TCP connection attempt after the {@link ConnectTimeouts}. Kafka's own connection
+ * timeouts would also limit the TLS handshake and authentication, which may take much longer. This
+ * selector also applies the {@link BrokerRouting}.
  */
 final class ImpatientSelector extends Selector {
   private final Map<String, Long> deadlines = new HashMap<>();
 
-  /** The time for the next attempt, for brokers whose last one was given up. */
+  /**
+   * The connect timeout in milliseconds for the next attempt, for brokers whose last attempt timed
+   * out.
+   */
   private final Map<String, Long> limits = new HashMap<>();
 
   /** The new connections that are not ready for requests yet. */
@@ -72,7 +75,8 @@ final class ImpatientSelector extends Selector {
 
   @Override
   public void poll(long timeout) throws IOException {
-    // Read first, so that a pause of this process does not count against a broker.
+    // Read the clock before polling, so that a pause of this process does not count against a
+    // broker.
     long now = Time.SYSTEM.hiResClockMs();
     super.poll(
         deadlines.values().stream().map(end -> Math.max(0, end - now)).reduce(timeout, Math::min));

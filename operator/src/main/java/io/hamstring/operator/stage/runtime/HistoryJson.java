@@ -57,7 +57,7 @@ public final class HistoryJson {
     }
   }
 
-  /** Empty if the text is damaged. */
+  /** Parses a stored history; empty if the text is corrupt. */
   public static Optional<RolloutHistory> read(String text) {
     try {
       return Optional.ofNullable(JSON.readValue(text, RolloutHistory.class));
@@ -95,7 +95,10 @@ public final class HistoryJson {
     }
   }
 
-  /** {@link RecordFailures} recognizes a pending verdict by its pending records. */
+  /**
+   * Reads {@code OPEN} as inconclusive. {@link RecordFailures} restores a pending verdict from its
+   * pending records.
+   */
   private static final class VerdictReader extends JsonDeserializer<Verdict> {
 
     @Override
