@@ -32,7 +32,7 @@ public final class ClusterIdLookup implements ClusterIds {
   private static final int CALLS_PER_CLIENT = 3;
 
   private final TelemetryStore polled;
-  private final ConcurrentMap<PipelineKey, Question> questions = new ConcurrentHashMap<>();
+  private final ConcurrentMap<PipelineKey, Lookup> lookups = new ConcurrentHashMap<>();
 
   /** Creates a lookup that takes the cluster IDs of running pipelines from their polls. */
   public ClusterIdLookup(TelemetryStore polled) {
@@ -47,24 +47,24 @@ public final class ClusterIdLookup implements ClusterIds {
   @Override
   public Answer ask(Pipeline pipeline) {
     var cluster = KafkaCluster.of(pipeline);
-    return questions
+    return lookups
         .compute(
             PipelineKey.of(pipeline),
             (key, known) ->
-                known != null && known.cluster.equals(cluster) ? known : new Question(cluster))
+                known != null && known.cluster.equals(cluster) ? known : new Lookup(cluster))
         .ask();
   }
 
   @Override
   public void forget(PipelineKey pipeline) {
-    questions.remove(pipeline);
+    lookups.remove(pipeline);
   }
 
   /**
    * The cluster ID requests to one cluster. A known ID is kept until the cluster returns a
    * different one.
    */
-  private static final class Question {
+  private static final class Lookup {
 
     private final KafkaCluster cluster;
     private final AdaptiveTimeout timeout =
@@ -75,7 +75,7 @@ public final class ClusterIdLookup implements ClusterIds {
     private long knownSince;
     private String failure = "it has not responded yet";
 
-    Question(KafkaCluster cluster) {
+    Lookup(KafkaCluster cluster) {
       this.cluster = cluster;
     }
 

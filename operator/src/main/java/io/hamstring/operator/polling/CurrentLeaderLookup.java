@@ -84,7 +84,8 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
   private static CompletableFuture<Map<TopicPartition, LeaderOffsets>> readWith(
       Admin admin, Set<TopicPartition> partitions) {
     var request =
-        partitions.stream().collect(Collectors.toMap(one -> one, one -> OffsetSpec.latest()));
+        partitions.stream()
+            .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
     var stable = admin.listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
     var ends = admin.listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED));
     var found = new ConcurrentHashMap<TopicPartition, LeaderOffsets>();

@@ -13,9 +13,9 @@ import io.hamstring.operator.telemetry.LiveStage;
 final class FailureRate {
 
   /** The fewest records per failure that are stored, which caps the rate at one percent. */
-  private static final long MOST_FREQUENT = 100;
+  private static final long MIN_RECORDS_PER_FAILURE = 100;
 
-  private static final long RAREST = 100_000_000;
+  private static final long MAX_RECORDS_PER_FAILURE = 100_000_000;
 
   private static final double STEP = Math.sqrt(10);
 
@@ -41,7 +41,7 @@ final class FailureRate {
       }
     }
     double steps = Math.floor(2 * Math.log10(Math.max(1, records / discards)));
-    return new Measured(Math.min(RAREST, Math.round(Math.pow(STEP, steps))));
+    return new Measured(Math.min(MAX_RECORDS_PER_FAILURE, Math.round(Math.pow(STEP, steps))));
   }
 
   /**
@@ -55,11 +55,11 @@ final class FailureRate {
   static Tolerance next(Tolerance known, long records, long discards, LiveStage.Kafka lately) {
     var rate = known;
     if (discards > 0 && (known instanceof Unknown || lately.givenUp() > 0)) {
-      rate = of(known, Math.max(records, MOST_FREQUENT * discards), discards);
+      rate = of(known, Math.max(records, MIN_RECORDS_PER_FAILURE * discards), discards);
     }
     long goodInARow = discards == 0 ? records : Math.min(records, lately.recordsIn());
     long required =
-        EVIDENCE_FOR_NONE * (rate instanceof Measured one ? one.recordsPerFailure() : 1);
+        EVIDENCE_FOR_NONE * (rate instanceof Measured measured ? measured.recordsPerFailure() : 1);
     return lately.givenUp() == 0 && goodInARow >= required ? new None() : rate;
   }
 }

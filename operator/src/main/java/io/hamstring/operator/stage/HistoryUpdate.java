@@ -41,7 +41,7 @@ final class HistoryUpdate {
   }
 
   static PlanningContext apply(PlanningContext before) {
-    var context = before.with(withUsualWork(withProof(before), before.live()));
+    var context = before.with(withFailureRateAndOutputs(withProof(before), before.live()));
     context = context.with(context.history().withFailedSpec(FailedSpec.update(context)));
     var trial = context.history().trial();
     // Exclude a version that has just been proven, because another of its workers may still report
@@ -86,9 +86,9 @@ final class HistoryUpdate {
     return history;
   }
 
-  private static RolloutHistory withUsualWork(RolloutHistory history, LiveStage live) {
+  private static RolloutHistory withFailureRateAndOutputs(RolloutHistory history, LiveStage live) {
     var proven = new WorkerEvidence(live, history.proven());
-    return history.withUsualWork(
+    return history.withFailureRateAndOutputs(
         proven.failureRateAfter(history.tolerance()), proven.outputsAfter(history.outputs()));
   }
 
@@ -128,7 +128,8 @@ final class HistoryUpdate {
         live.readyPodsOf(proven) == 0
             && live.podsOf(proven)
                 .anyMatch(
-                    pod -> pod.problem().filter(one -> isOnlyWaiting(one, context)).isEmpty());
+                    pod ->
+                        pod.problem().filter(problem -> isOnlyWaiting(problem, context)).isEmpty());
     if (!isBroken || live.kafka().isPresent() && !live.isKafkaReachable()) {
       return null;
     }
@@ -155,7 +156,8 @@ final class HistoryUpdate {
     if (context.hasMadeRoom()) {
       return history;
     }
-    var hadNoRoom = context.failure().filter(one -> one.kind() == Failure.Kind.NO_ROOM).isPresent();
+    var hadNoRoom =
+        context.failure().filter(failure -> failure.kind() == Failure.Kind.NO_ROOM).isPresent();
     return (hadNoRoom ? history.withoutFailureOf(wanted) : history)
         .with(new Room(wanted, context.request().stopsFirst(), context.now()));
   }
@@ -164,11 +166,12 @@ final class HistoryUpdate {
     var history = context.history();
     var known = context.failure();
     var current = currentFailure(context);
-    var isAtRecords = known.filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent();
-    if (current.filter(one -> one.kind() == Failure.Kind.RECORDS).isPresent()) {
+    var hasFailedOnRecords =
+        known.filter(failure -> failure.kind() == Failure.Kind.RECORDS).isPresent();
+    if (current.filter(failure -> failure.kind() == Failure.Kind.RECORDS).isPresent()) {
       return history.with(current.get());
     }
-    if (isAtRecords) {
+    if (hasFailedOnRecords) {
       return history;
     }
     return context.live().readyPodsOf(context.wanted()) > 0
@@ -193,9 +196,11 @@ final class HistoryUpdate {
         new WorkerEvidence(live, version)
             .failure()
             .filter(
-                one ->
-                    one.kind() == Failure.Kind.RECORDS || !hasStarted || !one.isKafkaUnreachable())
-            .map(one -> new Failure(version, one.kind(), change, one.reason()));
+                failure ->
+                    failure.kind() == Failure.Kind.RECORDS
+                        || !hasStarted
+                        || !failure.isKafkaUnreachable())
+            .map(failure -> new Failure(version, failure.kind(), change, failure.reason()));
     return ofWorker.or(
         () ->
             context

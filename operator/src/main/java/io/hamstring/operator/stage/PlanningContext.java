@@ -169,7 +169,7 @@ record PlanningContext(
   }
 
   /** Why a rollback to the proven version is impossible; empty if it is possible. */
-  Optional<String> obstacle() {
+  Optional<String> rollbackObstacle() {
     if (live.fallback().isEmpty()) {
       return Optional.of("its pod template or its configuration no longer exists");
     }
@@ -198,7 +198,7 @@ record PlanningContext(
   }
 
   boolean needsRollback() {
-    return (lacksProvenWorkers() || isFailureFinal()) && obstacle().isEmpty();
+    return (lacksProvenWorkers() || isFailureFinal()) && rollbackObstacle().isEmpty();
   }
 
   boolean isRollbackUseless() {
@@ -211,13 +211,13 @@ record PlanningContext(
    * Whether a rollback is in progress while pods of another version may still be committing, so
    * that they must keep running until the proven version replaces them.
    */
-  boolean returnsBesideWorkers() {
+  boolean rollsBackBesideWorkers() {
     return history.state() == VersionState.ROLLED_BACK
         && live.podsOtherThan(history.proven()).anyMatch(StagePod::mayCommit);
   }
 
   /** The problems that keep pods of the proven version from starting. */
-  Stream<StartProblem> returnProblems() {
+  Stream<StartProblem> rollbackProblems() {
     var refusal =
         live.predecessor()
             .map(LiveStage.Predecessor::deployment)

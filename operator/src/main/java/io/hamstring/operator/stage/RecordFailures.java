@@ -87,13 +87,13 @@ public record RecordFailures(
   private RecordFailures with(List<FailedRecord> reported) {
     var added =
         reported.stream()
-            .filter(one -> one.offset() > offsets.getOrDefault(one.partition(), -1L))
+            .filter(failed -> failed.offset() > offsets.getOrDefault(failed.partition(), -1L))
             .toList();
     var highest = new TreeMap<>(offsets);
-    added.forEach(one -> highest.merge(one.partition(), one.offset(), Math::max));
+    added.forEach(failed -> highest.merge(failed.partition(), failed.offset(), Math::max));
     var open =
         Stream.concat(pending.stream(), added.stream())
-            .filter(one -> highest.getOrDefault(one.partition(), -1L) == one.offset())
+            .filter(failed -> highest.getOrDefault(failed.partition(), -1L) == failed.offset())
             .toList();
     return new RecordFailures(
         highest, open, counts, provenFailingSince, verdict, confirmed, false, isInherited);
@@ -117,7 +117,7 @@ public record RecordFailures(
         provenFailingSince,
         latest,
         count,
-        count >= MAX_CONFIRMED && context.obstacle().isEmpty(),
+        count >= MAX_CONFIRMED && context.rollbackObstacle().isEmpty(),
         isInherited);
   }
 

@@ -221,7 +221,7 @@ public record RolloutHistory(
   }
 
   RolloutHistory withoutFailureOf(String version) {
-    var others = failures.stream().filter(one -> !one.version().equals(version)).toList();
+    var others = failures.stream().filter(failure -> !failure.version().equals(version)).toList();
     return with(state, trial, others, room);
   }
 
@@ -230,7 +230,7 @@ public record RolloutHistory(
         state, proven, trial, failures, room, predecessor, tolerance, outputs, previous, other);
   }
 
-  RolloutHistory withUsualWork(Tolerance rate, OutputHistory other) {
+  RolloutHistory withFailureRateAndOutputs(Tolerance rate, OutputHistory other) {
     return new RolloutHistory(
         state, proven, trial, failures, room, predecessor, rate, other, previous, failedSpec);
   }

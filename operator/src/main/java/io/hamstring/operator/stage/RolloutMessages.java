@@ -53,7 +53,7 @@ final class RolloutMessages {
             retrial.map(text -> text + ". ").orElse(""),
             context.isFailureFinal() ? "The failure is final:" : "For now,",
             outcome(context),
-            needsRoom ? "; " + makeRoom(context) : wayOut(context, failure));
+            needsRoom ? "; " + makeRoom(context) : remedy(context, failure));
   }
 
   private static String retrial(TrialTerms terms) {
@@ -73,12 +73,12 @@ final class RolloutMessages {
   private static boolean lacksOldWorkers(PlanningContext context) {
     long readyProven = context.live().readyPodsOf(context.history().proven());
     return context.history().state() == VersionState.FAILED
-        && context.obstacle().isPresent()
+        && context.rollbackObstacle().isPresent()
         && (context.lacksProvenWorkers() || readyProven < context.replicas());
   }
 
   /** The end of the failure message, in which the recommended action follows a semicolon. */
-  private static String wayOut(PlanningContext context, Failure failure) {
+  private static String remedy(PlanningContext context, Failure failure) {
     if (context.isRenewing()) {
       return "; fix the Secret. The last proven version has failed with its new values. If only the latest spec can use them, annotate the pipeline with %s=%s@%s"
           .formatted(PipelineAnnotations.RESTART, context.request().name(), failure.version());
@@ -171,14 +171,14 @@ final class RolloutMessages {
   private static String outcome(PlanningContext context) {
     var live = context.live();
     if (context.history().state() == VersionState.ROLLED_BACK) {
-      return ofReturn(context);
+      return rollbackOutcome(context);
     }
     var hasOldWorkers = live.podsOtherThan(context.wanted()).anyMatch(StagePod::isReady);
     if (lacksOldWorkers(context)) {
       return "%s, and the last proven version cannot be restored because %s"
           .formatted(
               hasOldWorkers ? "only some old workers are left" : "the records remain unprocessed",
-              context.obstacle().orElseThrow());
+              context.rollbackObstacle().orElseThrow());
     }
     return context.hasFailedOnRecords()
         ? "the old workers continue, but some records are delayed briefly whenever a new worker"
@@ -186,18 +186,18 @@ final class RolloutMessages {
         : "the old workers continue";
   }
 
-  private static String ofReturn(PlanningContext context) {
+  private static String rollbackOutcome(PlanningContext context) {
     if (context.replicas() == 0 || context.live().readyPodsOf(context.history().proven()) > 0) {
       return "the operator has rolled back to the last proven version";
     }
     return "the last proven version is being restored, but is not ready yet%s, and %s"
         .formatted(
             context
-                .returnProblems()
+                .rollbackProblems()
                 .findFirst()
                 .map(problem -> " (" + problem.reason() + ")")
                 .orElse(""),
-            context.returnsBesideWorkers()
+            context.rollsBackBesideWorkers()
                 ? "the new workers continue where they can"
                 : "the records remain unprocessed");
   }

@@ -177,11 +177,11 @@ public final class StagePlanner {
     if (isChangingGroup()) {
       return Strategy.RECREATE;
     }
-    var isReturning =
+    var isRollingBack =
         history.state() == VersionState.ROLLED_BACK
             && history.predecessor() == null
             && context.isReplacingFor(history.proven());
-    if (isReturning && !context.returnsBesideWorkers()) {
+    if (isRollingBack && !context.rollsBackBesideWorkers()) {
       return Strategy.REPLACE_ALL;
     }
     if (context.stopsFirst()) {
@@ -189,7 +189,7 @@ public final class StagePlanner {
           ? Strategy.REPLACE_ALL
           : Strategy.STOP_FIRST;
     }
-    return isReturning ? Strategy.START_ALL : Strategy.START_FIRST;
+    return isRollingBack ? Strategy.START_ALL : Strategy.START_FIRST;
   }
 
   /**
@@ -211,7 +211,7 @@ public final class StagePlanner {
             .isPresent();
   }
 
-  private boolean returnsToPredecessor() {
+  private boolean rollsBackToPredecessor() {
     return history.state() == VersionState.ROLLED_BACK && history.predecessor() != null;
   }
 
@@ -220,9 +220,9 @@ public final class StagePlanner {
    * take partitions and cluster capacity from the predecessor.
    */
   private boolean isStoppedForPredecessor() {
-    return returnsToPredecessor()
+    return rollsBackToPredecessor()
         && (live.readyPodsOf(history.proven()) > 0
-            || !context.returnsBesideWorkers()
+            || !context.rollsBackBesideWorkers()
             || context.stopsFirst());
   }
 
@@ -232,7 +232,7 @@ public final class StagePlanner {
    */
   private int predecessorReplicas() {
     int wanted = context.replicas();
-    if (returnsToPredecessor()) {
+    if (rollsBackToPredecessor()) {
       return wanted;
     }
     if (history.predecessor() == null

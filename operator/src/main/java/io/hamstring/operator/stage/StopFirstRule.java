@@ -34,7 +34,7 @@ final class StopFirstRule {
       return MayStop.NONE;
     }
     var isRollback = target.equals(context.history().proven());
-    var problems = isRollback ? context.returnProblems() : context.startProblems();
+    var problems = isRollback ? context.rollbackProblems() : context.startProblems();
     var isHeldByIdlePods =
         (isRollback || isTrialWithoutProvenWorkers(context))
             && problems.anyMatch(StopFirstRule::isLackOfRoom)
@@ -70,9 +70,9 @@ final class StopFirstRule {
    */
   private static boolean mayStopForRollback(PlanningContext context) {
     var isIdle = areOthersIdle(context, context.history().proven());
-    return context.returnsBesideWorkers()
+    return context.rollsBackBesideWorkers()
         && context
-            .returnProblems()
+            .rollbackProblems()
             .filter(StopFirstRule::isLackOfRoom)
             .anyMatch(problem -> isIdle || context.isOverdue(problem));
   }

@@ -87,7 +87,7 @@ record TrialTerms(PlanningContext context, Trial trial) {
     var mayHaveBadRecords =
         remembered instanceof Tolerance.Unknown
             && context.live().fallback().filter(LiveStage.Fallback::canGiveUpRecords).isPresent();
-    return isAlone() && (mayHaveBadRecords || context.obstacle().isPresent())
+    return isAlone() && (mayHaveBadRecords || context.rollbackObstacle().isPresent())
         ? new Tolerance.Assumed()
         : remembered;
   }
@@ -123,7 +123,7 @@ record TrialTerms(PlanningContext context, Trial trial) {
   boolean isAlone() {
     var others = context.live().podsOtherThan(trial.version());
     if (context.history().state() == VersionState.ROLLED_BACK) {
-      return context.returnsBesideWorkers() && others.noneMatch(StagePod::isReady);
+      return context.rollsBackBesideWorkers() && others.noneMatch(StagePod::isReady);
     }
     return context.target().equals(trial.version())
         && others.allMatch(pod -> context.isProvenBroken() && !pod.isReady());

@@ -79,7 +79,7 @@ record WorkerEvidence(LiveStage live, String version) {
   Optional<WorkerFailure> failure() {
     return live.podsOf(version)
         .flatMap(pod -> pod.report().flatMap(report -> failureIn(pod, report)).stream())
-        .reduce((one, other) -> one.kind() == Failure.Kind.RECORDS ? one : other);
+        .reduce((first, other) -> first.kind() == Failure.Kind.RECORDS ? first : other);
   }
 
   private static Optional<WorkerFailure> failureIn(StagePod pod, WorkerReport report) {
@@ -140,7 +140,8 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   private static boolean isFailing(WorkerReport report) {
-    return report.partitions().stream().anyMatch(one -> one.waitsFor(WaitReason.POISON_RECORD))
+    return report.partitions().stream()
+            .anyMatch(partition -> partition.waitsFor(WaitReason.POISON_RECORD))
         || report.diagnostics().problem(WorkerProblem.Kind.NO_RECORD_SUCCEEDS).isPresent()
         || report.diagnostics().problem(WorkerProblem.Kind.LONG_CALL).isPresent()
         || report.recovery() != null
@@ -153,7 +154,8 @@ record WorkerEvidence(LiveStage live, String version) {
    */
   boolean hasTrustedPod() {
     return live.podsOf(version)
-        .anyMatch(pod -> pod.report().filter(one -> one.diagnostics().awaitsProof()).isEmpty());
+        .anyMatch(
+            pod -> pod.report().filter(report -> report.diagnostics().awaitsProof()).isEmpty());
   }
 
   /**
@@ -251,8 +253,8 @@ record WorkerEvidence(LiveStage live, String version) {
         .filter(pod -> !pod.version().equals(onTrial))
         .flatMap(pod -> pod.report().stream())
         .flatMap(report -> report.partitions().stream())
-        .filter(one -> RolloutState.recordId(one).isPresent())
-        .filter(one -> WaitKind.of(one.waiting()) == WaitKind.FAILURE_LIMIT);
+        .filter(partition -> RolloutState.recordId(partition).isPresent())
+        .filter(partition -> WaitKind.of(partition.waiting()) == WaitKind.FAILURE_LIMIT);
   }
 
   /**
@@ -265,9 +267,9 @@ record WorkerEvidence(LiveStage live, String version) {
     var partition = id.substring(0, id.indexOf('@') + 1);
     long offset = limited.waiting().offset();
     if (blocked.removeIf(
-        one ->
-            one.startsWith(partition)
-                && Long.parseLong(one.substring(partition.length())) < offset)) {
+        blockedId ->
+            blockedId.startsWith(partition)
+                && Long.parseLong(blockedId.substring(partition.length())) < offset)) {
       blocked.add(id);
     }
   }
@@ -290,7 +292,8 @@ record WorkerEvidence(LiveStage live, String version) {
             .map(WorkerReport::counters)
             .toList();
     long records = counters.stream().mapToLong(WorkerReport.Counters::recordsIn).sum();
-    long discards = counters.stream().mapToLong(one -> one.deadLettered() + one.skipped()).sum();
+    long discards =
+        counters.stream().mapToLong(worker -> worker.deadLettered() + worker.skipped()).sum();
     return live.kafka()
         .map(lately -> FailureRate.next(known, records, discards, lately))
         .orElse(known);

@@ -74,7 +74,7 @@ public record StageLookupTables(List<WorkerObservation> workers) {
   public Optional<LookupReport.Wait> currentWait() {
     var answering = workers.stream().filter(WorkerObservation::hasNewReport).toList();
     var proven =
-        answering.stream().filter(one -> !one.report().diagnostics().awaitsProof()).toList();
+        answering.stream().filter(worker -> !worker.report().diagnostics().awaitsProof()).toList();
     return new StageLookupTables(proven.isEmpty() ? answering : proven)
         .reports()
         .flatMap(report -> report.firstWait().stream())

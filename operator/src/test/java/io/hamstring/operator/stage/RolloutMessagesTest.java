@@ -64,7 +64,7 @@ class RolloutMessagesTest {
             StageRequest.Source.SAME_SPEC);
     var history =
         RolloutHistory.proven("v1")
-            .withUsualWork(Tolerance.ofRecordsPerFailure(recordsPerFailure), null)
+            .withFailureRateAndOutputs(Tolerance.ofRecordsPerFailure(recordsPerFailure), null)
             .in(VersionState.ON_TRIAL, RolloutHistory.Trial.of("v2", Baseline.NONE));
     return StagePlanner.plan(request, live(), Optional.of(history), true, StageLimits.DEFAULT, T0)
         .message();
