@@ -46,8 +46,9 @@ public final class WorkersSymptom {
   }
 
   /**
-   * The same, given the symptom that is active, which may be null. While workers are still missing,
-   * the advice for a failed rollout is replaced as soon as that rollout is over.
+   * Whether the stage lacks workers, given the currently active symptom, which may be null. While
+   * workers are still missing, the advice for a failed rollout is replaced as soon as that rollout
+   * is over.
    */
   public static ObservedCondition of(
       StageWorkerStatus workers,
@@ -73,7 +74,7 @@ public final class WorkersSymptom {
               case ROLLOUT_FAILED -> ProblemReason.ROLLOUT_FAILED;
               default -> ProblemReason.PODS_NOT_READY;
             },
-            // The detail of a failed rollout changes with its retrials.
+            // Use the detail's hash, because a failed rollout's detail changes with each retrial.
             workers.phase() == StagePhase.ROLLOUT_FAILED
                 ? workers.detail().hashCode()
                 : Math.max(1, workers.wanted() - workers.ready()),

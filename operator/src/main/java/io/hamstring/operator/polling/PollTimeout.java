@@ -12,7 +12,10 @@ import java.util.List;
  */
 final class PollTimeout {
 
-  /** The consecutive responses that a new client needs from a single broker, with a margin. */
+  /**
+   * The number of consecutive responses that a new client needs from a single broker, with a
+   * margin.
+   */
   private static final int RESPONSES = 12;
 
   /** A poll can miss the slow broker, so the timeout shrinks only after several quick polls. */

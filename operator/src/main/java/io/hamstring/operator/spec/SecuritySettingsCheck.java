@@ -11,7 +11,7 @@ import org.apache.kafka.common.config.ConfigDef;
  * and producer, and the operator's client.
  *
  * @param consumer the valid settings of {@code spec.kafka.consumerConfig}
- * @param producer those of {@code spec.kafka.producerConfig}
+ * @param producer the valid settings of {@code spec.kafka.producerConfig}
  * @param known the definitions of either client, which have the same security settings
  */
 record SecuritySettingsCheck(
@@ -25,7 +25,9 @@ record SecuritySettingsCheck(
   private static final String PRODUCER = "spec.kafka.producerConfig";
   private static final String PROTOCOL = "security.protocol";
 
-  /** Timeouts and renewal times can differ between clients. */
+  /**
+   * Matches the timeouts and token refresh settings, which are allowed to differ between clients.
+   */
   private static final Pattern TIMING = Pattern.compile("sasl\\.login\\.(refresh\\..*|.*\\.ms)");
 
   /** The operator loads no class and reads no file that a pipeline names. */

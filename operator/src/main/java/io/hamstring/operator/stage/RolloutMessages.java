@@ -39,7 +39,7 @@ final class RolloutMessages {
 
   static String failed(PlanningContext context, Failure failure) {
     var retrial = new TrialProgress(context).runningRetrial().map(RolloutMessages::retrial);
-    // Without enough old workers, records may be waiting, so the way out is still needed.
+    // Without enough old workers, records may be waiting, so the message still needs a remedy.
     if (retrial.isPresent() && !lacksOldWorkers(context)) {
       return "%s. The rollout changed %s. %s; wait for the result"
           .formatted(failure.reason(), failure.change(), retrial.get());

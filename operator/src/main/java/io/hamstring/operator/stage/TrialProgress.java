@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds out for the status whether a trial or a retrial is running. It decides nothing. */
+/** Determines whether a trial or a retrial is running. The result is used only in the status. */
 record TrialProgress(PlanningContext context) {
 
   /**

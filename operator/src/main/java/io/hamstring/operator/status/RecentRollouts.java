@@ -38,10 +38,13 @@ public record RecentRollouts(
 
   static final RecentRollouts NONE = new RecentRollouts(0, Map.of(), Map.of(), Map.of(), Map.of());
 
-  /** How long after its rollout an edit is the first suspect. */
+  /** How long after its rollout an edit is considered the likely cause of invalid records. */
   private static final Duration SUSPECTED_FOR = Duration.ofMinutes(10);
 
-  /** How long a canary that has passed is given to discard the records that it had to keep. */
+  /**
+   * How long a canary that has passed its trial gets to dead-letter or skip the bad records that it
+   * was not allowed to discard during the trial.
+   */
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(20);
 
   /** Adds the edits of a reconciliation, including those that are trusted without a trial. */
@@ -60,9 +63,9 @@ public record RecentRollouts(
   }
 
   /**
-   * Advances to this time.
+   * Updates the recent edits, suspects and canaries for an observation at {@code now}.
    *
-   * @param hasInvalidRecords tests the name of a stage
+   * @param hasInvalidRecords whether the stage with this name is rejecting invalid records
    */
   RecentRollouts afterObservation(
       List<PipelineStage> stages,

@@ -71,7 +71,7 @@ enum LoginAdvice {
         .findFirst();
   }
 
-  /** The same for the operator, which can have a login of its own. */
+  /** Like {@link #forWorker}, for an error of the operator, which can have its own login. */
   static Optional<String> forOperator(String detail) {
     return forWorker(detail)
         .map(

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How far a rollout that has not failed has come. It only affects messages.
+ * The progress of a rollout that has not failed. It only affects messages.
  *
  * @param currentPods the names of the pods that have the version of the spec
  * @param outdated the number of the other pods
@@ -16,7 +16,10 @@ public record StageRollout(Set<String> currentPods, long outdated, Optional<Dura
 
   public static final StageRollout NONE = new StageRollout(Set.of(), 0, Optional.empty());
 
-  /** Whether a pod with the version of the spec exists, and this is another or a deleted pod. */
+  /**
+   * Whether the rollout is replacing this pod: a pod with the spec's version exists, and this pod
+   * is outdated or deleted.
+   */
   public boolean replaces(String pod) {
     return !currentPods.isEmpty() && !currentPods.contains(pod);
   }

@@ -136,7 +136,8 @@ public final class YamlReader {
   }
 
   /**
-   * Messages end up in the logs of CI, so they quote nothing of a file with a Secret or a password.
+   * Error messages end up in CI logs, so they never quote a file that contains a Secret or a
+   * password.
    */
   private static String explain(MarkedYAMLException error, boolean hasSecret) {
     var problem = String.valueOf(error.getProblem());
