@@ -91,8 +91,8 @@ public record RecentRollouts(
     }
     var onTrial = new HashMap<>(canaries);
     reports
-        .filter(one -> one.diagnostics().awaitsProof())
-        .forEach(one -> onTrial.put(one.pod(), now));
+        .filter(report -> report.diagnostics().awaitsProof())
+        .forEach(report -> onTrial.put(report.pod(), now));
     onTrial.values().removeIf(seen -> seen.plus(CATCH_UP_TIME).isBefore(now));
     return new RecentRollouts(
         generation, versions, Map.copyOf(recent), Map.copyOf(suspected), Map.copyOf(onTrial));
