@@ -39,16 +39,16 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the changelog topics of a stage, and creates them where no operator does. */
+/** Checks the changelog topics of a stage, and creates them if no operator manages them. */
 final class ChangelogAdmin {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangelogAdmin.class);
   private static final int DEFAULT_MAX_REQUEST_BYTES = 1 << 20;
 
-  /** The partitions of a topic share one answer. */
+  /** How long a topic's configuration is cached, so that its partitions share one request. */
   private static final Duration SETTINGS_LIFETIME = Duration.ofSeconds(20);
 
-  /** Brokers log each request that they deny. */
+  /** How long to wait before repeating a denied request, because brokers log each denial. */
   private static final Duration DENIAL_LIFETIME = Duration.ofMinutes(10);
 
   private record KnownSettings(String topicId, ChangelogSettings settings, long until) {}
@@ -80,7 +80,7 @@ final class ChangelogAdmin {
   private final Set<TopicPartition> withoutLeader = new HashSet<>();
 
   /**
-   * @param producerConfig the user's settings of the producer
+   * @param producerConfig the user's producer configuration
    * @param user the worker's Kafka principal, for messages
    */
   ChangelogAdmin(
@@ -99,7 +99,7 @@ final class ChangelogAdmin {
   /**
    * See {@link ChangelogReader#check}.
    *
-   * @param ownsTopic whether it may correct a setting that an earlier release has chosen
+   * @param ownsTopic whether the worker is allowed to update a config set by an earlier release
    */
   ChangelogReader.Topic check(Partition changelog, boolean ownsTopic) {
     var topic =
@@ -122,7 +122,10 @@ final class ChangelogAdmin {
         id, maxRecordBytes(known.settings), known.settings.problemOf(topic.name()).orElse(null));
   }
 
-  /** The worker needs no permission for this; without it, the settings are unknown. */
+  /**
+   * Reads the topic's configuration. The DescribeConfigs permission is optional; without it, the
+   * configuration is unknown.
+   */
   private KnownSettings readSettings(String topic, String id, boolean ownsTopic) {
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     var values = new HashMap<String, String>();
@@ -169,7 +172,10 @@ final class ChangelogAdmin {
     }
   }
 
-  /** The topic's limit counts after compression, so it proves nothing about a compressed record. */
+  /**
+   * The maximum changelog record size. The topic's limit applies after compression, so it is
+   * ignored if the producer compresses.
+   */
   private int maxRecordBytes(ChangelogSettings settings) {
     var requestSize = producerConfig.get("max.request.size");
     int ofProducer =
@@ -179,7 +185,7 @@ final class ChangelogAdmin {
     return compresses ? ofProducer : (int) Math.min(ofProducer, ofTopic);
   }
 
-  /** Creates the topic, or adds the partitions that its input topic has got. */
+  /** Creates the changelog topic, or adds partitions to match its input topic. */
   void provide(String changelog) {
     int partitions =
         describe(inputOf(changelog))
@@ -229,7 +235,10 @@ final class ChangelogAdmin {
     return describe(topic).map(found -> found.partitions().size()).orElse(0);
   }
 
-  /** Asks for the first offsets and the high watermarks. Each leader responds in its own time. */
+  /**
+   * Requests the log start offsets and high watermarks, with one future per partition because each
+   * leader responds independently.
+   */
   Map<TopicPartition, Future<OffsetSnapshot.Range>> ranges(Set<TopicPartition> partitions) {
     var starts = listOffsets(partitions, OffsetSpec.earliest(), timeouts.ranges.millis());
     var ends = listOffsets(partitions, OffsetSpec.latest(), timeouts.ranges.millis());

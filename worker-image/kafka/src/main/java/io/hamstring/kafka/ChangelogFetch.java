@@ -25,13 +25,16 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * One call of {@link KafkaChangelogReader#read}. It never blocks for a single partition: each one
- * is fetched as soon as its leader has named the high watermark.
+ * is fetched as soon as its leader has reported the high watermark.
  */
 final class ChangelogFetch {
 
   private static final Duration POLL = Duration.ofMillis(10);
 
-  /** How long it continues while a partition waits for it, because each call costs round trips. */
+  /**
+   * How long fetching continues while another partition waits for this call to return, because each
+   * new call costs round trips.
+   */
   private static final Duration GRACE = Duration.ofMillis(250);
 
   private final Consumer<byte[], byte[]> consumer;
@@ -44,7 +47,7 @@ final class ChangelogFetch {
     private final Predicate<Entry> receiver;
     private long position;
 
-    /** Null once the end is known. */
+    /** The pending request for the partition's offset range; null once the end offset is known. */
     private Future<Range> awaitedRange;
 
     private long end;
@@ -92,12 +95,16 @@ final class ChangelogFetch {
     return results;
   }
 
-  /** A partition that is at its position already keeps the fetch that is under way. */
+  /**
+   * Assigns and pauses the partitions. The seek is skipped for a partition that is already at the
+   * right position, which preserves its in-flight fetch.
+   */
   private void assignPaused() {
     var earlier = consumer.assignment();
     consumer.assign(open.keySet());
     consumer.pause(open.keySet());
-    // The consumer names a position only if each partition has one.
+    // Seek the new partitions first, because the consumer reports positions only when every
+    // partition has one.
     open.values().stream().filter(read -> !earlier.contains(read.partition)).forEach(this::seek);
     open.values().stream()
         .filter(read -> positionOf(read).orElse(-1) != read.position)
@@ -116,7 +123,7 @@ final class ChangelogFetch {
           .partitions()
           .forEach(partition -> deliver(open.get(partition), records.records(partition)));
     } catch (OffsetOutOfRangeException deleted) {
-      // The checksum shows whether something is missing.
+      // Continue at the log start offset; the state checksum reveals whether anything is missing.
       consumer.seekToBeginning(deleted.partitions());
     }
     for (var read : List.copyOf(open.values())) {
@@ -173,7 +180,9 @@ final class ChangelogFetch {
     isAwaited |= result instanceof Progress;
   }
 
-  /** Empty while the consumer has to ask the partition's leader. */
+  /**
+   * The consumer's position, or empty while the consumer still has to query the partition's leader.
+   */
   private OptionalLong positionOf(OpenRead read) {
     try {
       return OptionalLong.of(consumer.position(read.partition, Duration.ZERO));
@@ -185,7 +194,10 @@ final class ChangelogFetch {
     }
   }
 
-  /** The requests for offsets time out now too, and their failures name the cause. */
+  /**
+   * Determines why the call timed out. Pending offset requests time out at the same moment, and
+   * their failures give the cause.
+   */
   private Stop timeIsOver() {
     open.values().stream().filter(read -> read.awaitedRange != null).toList().forEach(this::begin);
     boolean isThrottled =

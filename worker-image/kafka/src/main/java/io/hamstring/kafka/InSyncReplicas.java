@@ -27,7 +27,7 @@ record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
   /** A new client needs five responses. */
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(16);
 
-  /** Checks a worker's output topics, each time with a connection of its own. */
+  /** Returns a check of the worker's output topics, which uses a new admin client each time. */
   static Supplier<Optional<String>> shortageOfOutputs(ClientProperties properties) {
     var timeout = new AdaptiveTimeout(FIRST_TIMEOUT, MAX_TIMEOUT);
     return () -> {
@@ -46,7 +46,10 @@ record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
     };
   }
 
-  /** Describes one such partition; empty if there is none or the brokers do not answer. */
+  /**
+   * Describes one partition that cannot accept writes; empty if there is none or the brokers do not
+   * respond.
+   */
   private Optional<String> findShortage(List<String> topics) {
     long start = System.nanoTime();
     var described = await(admin.describeTopics(topics).allTopicNames());

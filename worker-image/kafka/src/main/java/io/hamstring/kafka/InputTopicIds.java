@@ -13,9 +13,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Prevents a commit for an input topic that was recreated. The consumer keeps its position in such
- * a topic, and older brokers accept its offsets. But it fetches by topic ID, so it can reach the
- * new topic only after an update of its metadata. Only then are the IDs compared. Thread-safe.
+ * Prevents a commit for an input topic that was recreated. The consumer keeps its position in a
+ * recreated topic, and older brokers accept its offsets. Because the consumer fetches by topic ID,
+ * it can reach the new topic only after a metadata update, so the IDs are compared only then.
+ * Thread-safe.
  */
 final class InputTopicIds {
 
@@ -23,7 +24,10 @@ final class InputTopicIds {
   private final AtomicLong metadataVersion = new AtomicLong();
   private final Map<String, KnownId> known = new ConcurrentHashMap<>();
 
-  /** Shared by all records of a topic, because some are fetched before its ID is known. */
+  /**
+   * One ID holder per topic, shared by its records, because some are fetched before the ID is
+   * known.
+   */
   private final Map<String, AtomicReference<String>> idsForRecords = new ConcurrentHashMap<>();
 
   private record KnownId(String id, long confirmedForVersion) {}
@@ -36,7 +40,7 @@ final class InputTopicIds {
     metadataVersion.incrementAndGet();
   }
 
-  /** Reads offsets, and remembers the topics in which they are valid. */
+  /** Reads offsets, and remembers the IDs of the topics to which they belong. */
   OffsetSnapshot readOffsets(Supplier<OffsetSnapshot> read) {
     long version = metadataVersion.get();
     var snapshot = read.get();
@@ -50,7 +54,10 @@ final class InputTopicIds {
     idsForRecords.clear();
   }
 
-  /** Gets the ID of the topic in which the consumer has started; empty until that is known. */
+  /**
+   * The holder for the ID of the topic in which the consumer started. It contains an empty string
+   * until the ID is known.
+   */
   AtomicReference<String> idForRecords(String topic) {
     return idsForRecords.computeIfAbsent(topic, unknown -> new AtomicReference<>(""));
   }

@@ -37,7 +37,10 @@ final class KafkaChangelogReader implements ChangelogReader {
   private final CurrentLogEndReader currentLogEnds;
   private final boolean createsTopics;
 
-  /** Null while they are in use, so that {@link #close} never closes them under a call. */
+  /**
+   * The clients, or null while they are in use, so that {@link #close} never closes them during a
+   * call.
+   */
   private final AtomicReference<Clients> idleClients = new AtomicReference<>();
 
   private volatile boolean closed;
@@ -80,7 +83,10 @@ final class KafkaChangelogReader implements ChangelogReader {
     return results;
   }
 
-  /** The result for the last partition holds for all, unless the topic has only some of them. */
+  /**
+   * Checks the partitions of one changelog topic. The result for the highest partition applies to
+   * all, unless the topic has too few partitions.
+   */
   private Map<Partition, Check> checkTopic(ChangelogAdmin admin, List<Partition> changelogs) {
     var last = Collections.max(changelogs);
     var results = new HashMap<Partition, Check>();
@@ -132,7 +138,7 @@ final class KafkaChangelogReader implements ChangelogReader {
                 new ChangelogFetch(clients.consumer, cursors)
                     .run(clients.admin, () -> closed || othersWait.getAsBoolean()));
     if (results.values().stream().anyMatch(Failure.class::isInstance)) {
-      // New clients read the credentials again, and know no former leader.
+      // New clients reload the credentials and have no stale leader cached.
       closeIdleClients();
     }
     return results;
@@ -146,7 +152,7 @@ final class KafkaChangelogReader implements ChangelogReader {
     } catch (KafkaCallException refused) {
       throw refused;
     } catch (RuntimeException | LinkageError failure) {
-      // New clients read the credentials again.
+      // Replace the clients, so that the credentials are reloaded.
       isBroken = true;
       throw unanswered(failure);
     } finally {
@@ -169,7 +175,10 @@ final class KafkaChangelogReader implements ChangelogReader {
     }
   }
 
-  /** Such a failure, even a wrong password, does not prove that the changelog cannot be used. */
+  /**
+   * Wraps a failure as {@code TRANSPORT_LOST}, because not even a wrong password proves that the
+   * changelog is unusable.
+   */
   static KafkaCallException unanswered(Throwable failure) {
     var detail = KafkaErrorClassifier.brokenLibrary(failure).orElse(failure.getMessage());
     return new KafkaCallException(FailureKind.TRANSPORT_LOST, detail, failure);

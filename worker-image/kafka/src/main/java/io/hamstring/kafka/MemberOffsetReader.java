@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 
 /**
- * Reads committed offsets through the consumer, and so from the coordinator of its membership. It
- * also tracks their leader epochs, because the consumer stores them and then ignores all metadata
- * with a lower epoch.
+ * Reads committed offsets through the consumer, and therefore from the member's own group
+ * coordinator. It also tracks their leader epochs, because the consumer stores them and then
+ * ignores all metadata with a lower epoch.
  */
 final class MemberOffsetReader {
 
-  /** As long as a poll of a busy worker. */
+  /** The first wait for a response, which equals the poll timeout of a busy worker. */
   private static final Duration FIRST_WAIT = Duration.ofMillis(10);
 
   private static final Duration MAX_WAIT = Duration.ofMillis(50);
@@ -46,7 +46,10 @@ final class MemberOffsetReader {
   private long pendingSince;
   private long lastCallAt;
 
-  /** How long the calls for one set of partitions keep other sets from displacing their request. */
+  /**
+   * How long a pending request for one set of partitions is protected from being replaced by a
+   * request for another set.
+   */
   private final AdaptiveTimeout turn = new AdaptiveTimeout(FIRST_TURN);
 
   /**
@@ -60,8 +63,9 @@ final class MemberOffsetReader {
   }
 
   /**
-   * Waits briefly, and is repeated until there is a response. With the protocol {@code consumer}, a
-   * response between two calls is lost. The later waits vary, so that this cannot happen each time.
+   * Requests the offsets and waits briefly; call it repeatedly until there is a response. With the
+   * {@code consumer} protocol, a response that arrives between two calls is lost, so later waits
+   * are randomized to keep that from happening every time.
    */
   Optional<Map<Partition, CommittedOffset>> poll(Set<Partition> partitions) {
     long now = System.nanoTime();
@@ -118,13 +122,15 @@ final class MemberOffsetReader {
   }
 
   /**
-   * A request outlasts the timeout, and the next call for the same partitions continues it.
+   * Reads the offsets. The request stays in flight after a timeout, and the next call for the same
+   * partitions continues it.
    *
-   * @return empty without a response in time, which includes that one of the offsets is unstable
+   * @return empty if there is no response in time, for example because an offset is unstable
    */
   private Optional<Map<Partition, CommittedOffset>> read(
       Set<Partition> partitions, Duration timeout) {
-    // With the protocol consumer, the client checks the timeout only after its next network event.
+    // Wake the consumer up, because with the "consumer" group protocol it checks the timeout only
+    // after its next network event.
     var returned = new CompletableFuture<Void>();
     returned
         .orTimeout(timeout.toMillis() + WAKEUP_DELAY_MILLIS, TimeUnit.MILLISECONDS)
@@ -159,7 +165,9 @@ final class MemberOffsetReader {
     }
   }
 
-  /** Notes that the consumer may have read the offsets of these partitions. Thread-safe. */
+  /**
+   * Records the leader epochs of committed offsets that the consumer may have read. Thread-safe.
+   */
   void noteEpochs(Set<Partition> partitions, Map<Partition, CommittedOffset> offsets) {
     offsets.forEach(
         (partition, offset) -> {

@@ -19,16 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the topic for a name that a custom stage uses in its code. An existing topic of that name
- * wins over a following stage. If there is neither, the fault is with the record that was sent
- * there; the producer itself would wait for the topic and then fail for all partitions. Used by one
- * thread at a time.
+ * Resolves the destination names that a custom stage uses to topics. An existing topic takes
+ * precedence over a downstream stage of the same name. If neither exists, only the record sent
+ * there fails, whereas the producer would wait for the topic and then fail for all partitions. Used
+ * by one thread at a time.
  */
 final class RoutedTopics {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoutedTopics.class);
 
-  /** Brokers that create topics on demand get this long, once for each topic. */
+  /** How long to wait, once per topic, for brokers that create topics automatically. */
   private static final int CREATION_TIMEOUT_MILLIS = 3_000;
 
   private final ClientProperties properties;
@@ -68,7 +68,10 @@ final class RoutedTopics {
     return output;
   }
 
-  /** Asks without a producer, for which a broker might create a topic of the stage's name. */
+  /**
+   * Resolves a stage name. The existence check avoids the producer, whose metadata request could
+   * auto-create a topic with that name.
+   */
   private String topicOfStage(String name) {
     var topic = destinations.topicOf(name).orElseThrow();
     if (!exists.test(name)) {
@@ -99,7 +102,10 @@ final class RoutedTopics {
     accepted.add(topic);
   }
 
-  /** Other failures, such as a missing right, are left to the worker's own producer. */
+  /**
+   * Whether the topic is still missing after the brokers had a chance to auto-create it. Other
+   * failures, such as a missing ACL, are left to the worker's own producer.
+   */
   private boolean isMissing(String topic) {
     var config = properties.producer();
     config.remove("transactional.id");

@@ -77,6 +77,8 @@ final class TransactionMarkers {
   private volatile String obstacle;
 
   /**
+   * A transaction that was aborted, or whose commit got no response.
+   *
    * @param mayBeCommitted whether the coordinator may have accepted a commit
    */
   record Failure(

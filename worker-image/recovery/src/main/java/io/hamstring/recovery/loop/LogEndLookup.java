@@ -34,7 +34,8 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
   private boolean isRepeated;
 
   /**
-   * @param assigned all partitions, because the consumer tracks unstable offsets with each request
+   * @param assigned all assigned partitions, because the consumer tracks unstable offsets with each
+   *     request
    * @param earlier the log ends that the previous check could not verify
    */
   LogEndLookup(

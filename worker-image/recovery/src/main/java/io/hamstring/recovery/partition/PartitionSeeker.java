@@ -43,7 +43,9 @@ final class PartitionSeeker {
    */
   private final Map<PartitionState, Long> outOfRange = new HashMap<>();
 
-  /** Log ends below a partition's position, until the partition has acted on a verified one. */
+  /**
+   * Log ends reported below a partition's position, kept until a verified log end has been applied.
+   */
   private final Map<PartitionState, LogEnd> suspectEnds = new HashMap<>();
 
   /** Partitions whose consumer may still report a truncation based on another client's epoch. */

@@ -70,7 +70,8 @@ final class OffsetCheck {
       return;
     }
     if (!truncated.equals(partition.checkpoint.tail().orElse(null))) {
-      // A write has shown whether the changelog was truncated.
+      // A changelog write has settled whether the changelog was truncated, so the check is
+      // obsolete.
       truncated = null;
     } else if (!Objects.equals(own, partition.offset.committed())) {
       // The worker has just committed the store's offset.

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** A consumer whose polls pass a filter. */
+/** A consumer that applies a filter to the result of each poll. */
 record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filter)
     implements ConsumerClient {
 
