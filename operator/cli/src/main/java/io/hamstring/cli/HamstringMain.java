@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The program behind {@code bin/hamstring} of the package. */
+/** The entry point of {@code bin/hamstring} in the CLI package. */
 @Command(
     name = "hamstring",
     mixinStandardHelpOptions = true,
@@ -68,7 +68,9 @@ public final class HamstringMain implements Callable<Integer> {
         .setErr(new PrintWriter(err, true));
   }
 
-  /** The command of {@code run-local.sh}, with the help that this script prints. */
+  /**
+   * Builds {@code hamstring run}, which shares its options and help text with {@code run-local.sh}.
+   */
   private static CommandLine runCommand(PrintStream out) {
     var run = LocalRunMain.commandLine(out).setCommandName("run");
     run.getCommandSpec()
@@ -89,7 +91,7 @@ public final class HamstringMain implements Callable<Integer> {
     }
   }
 
-  /** Without a command, shows which ones there are. */
+  /** Prints the available subcommands if none was given. */
   @Override
   public Integer call() {
     commandLine(in, out, err).usage(err);
@@ -136,7 +138,7 @@ public final class HamstringMain implements Callable<Integer> {
     return ConvertConfigCommand.run(arguments.toArray(String[]::new), in, out, err);
   }
 
-  /** The answer to {@code --version}. */
+  /** Provides the output of {@code --version}. */
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {

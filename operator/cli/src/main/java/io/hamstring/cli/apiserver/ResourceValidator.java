@@ -22,7 +22,10 @@ public final class ResourceValidator {
   private static final Set<String> ROOT_FIELDS =
       Set.of("apiVersion", "kind", "metadata", "spec", "status");
 
-  /** Between braces, a comma ends the value, and what follows becomes a field. */
+  /**
+   * Hint for YAML flow mappings, where an unquoted comma ends the value and the rest becomes
+   * another field.
+   */
   private static final String OR_QUOTES = "(or put quotes around a value with a comma)";
 
   private final String apiVersion;
@@ -63,9 +66,9 @@ public final class ResourceValidator {
 
   /**
    * A warning for a field without a value, if it seems to be a mistake. Kubernetes drops such a
-   * field in silence.
+   * field silently.
    *
-   * @param prefix the path of the field's object with a final dot, or empty
+   * @param prefix the path of the field's object with a trailing dot, or empty
    */
   public Optional<SpecProblem> warningAboutEmpty(String prefix, String name) {
     var known = fieldsAt(prefix);
@@ -88,7 +91,7 @@ public final class ResourceValidator {
     return Optional.of(SpecProblem.at(prefix + name, reason));
   }
 
-  /** None if the object takes any name. */
+  /** The valid field names of the object at this path; empty if the object accepts any name. */
   private Collection<String> fieldsAt(String prefix) {
     return switch (prefix) {
       case "" -> ROOT_FIELDS;
@@ -137,7 +140,7 @@ public final class ResourceValidator {
         .flatMap(child -> Stream.concat(Stream.of(child), pathsBelow(child)));
   }
 
-  /** Whether one name begins with the other, in any case. */
+  /** Whether either name is a prefix of the other, ignoring case. */
   private static boolean isSimilar(String one, String other) {
     return one.regionMatches(true, 0, other, 0, Math.min(one.length(), other.length()));
   }
@@ -153,7 +156,7 @@ public final class ResourceValidator {
     }
     if (error.kind() == FieldError.Kind.PATTERN) {
       var pattern = field.path("pattern").asText();
-      // YAML joins a line without its dash to the item before it.
+      // YAML appends a list item that lacks its dash to the previous item.
       boolean mayLackDash = error.field().endsWith("]") && value.asText().strip().contains(" ");
       return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message)
           + (mayLackDash ? " for a single item, or start each item with a dash and a space" : "");
@@ -174,7 +177,10 @@ public final class ResourceValidator {
         : message;
   }
 
-  /** The field's own rule knows its range. Empty if the field is no duration. */
+  /**
+   * The message of the field's duration rule in the CRD, which states the valid range. Empty if the
+   * field is not a duration.
+   */
   private static Optional<String> durationRemedy(JsonNode field) {
     return field
         .path("x-kubernetes-validations")

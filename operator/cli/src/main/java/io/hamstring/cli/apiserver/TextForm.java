@@ -8,7 +8,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says in words what a pattern of the CRD asks for, and corrects the usual mistakes. */
+/**
+ * Describes the CRD's regular expressions in words, and suggests corrections for common mistakes.
+ */
 enum TextForm {
   GROUP("a b", "a string without leading or trailing spaces", String::strip),
   ADDRESSES(
@@ -44,7 +46,7 @@ enum TextForm {
       "a whole number of bytes, or one with Ki, Mi, Gi, k, M or G",
       text -> text.replaceAll("\\s|B$", ""));
 
-  /** A pattern has the first form whose example it accepts. */
+  /** Identifies the form: a CRD pattern maps to the first form whose example matches it. */
   private final String example;
 
   private final String description;
@@ -65,7 +67,10 @@ enum TextForm {
     return "is " + text + ", but requires " + description + suggestion(text.asText(), pattern);
   }
 
-  /** The end of a message with the corrected text; empty if that does not match either. */
+  /**
+   * A message suffix that suggests the corrected text; empty if the correction does not match the
+   * pattern either.
+   */
   String suggestion(String text, String pattern) {
     var corrected = correction.apply(text);
     return !corrected.isEmpty() && corrected.matches(pattern)

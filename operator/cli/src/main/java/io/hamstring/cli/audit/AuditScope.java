@@ -10,8 +10,8 @@ import org.apache.kafka.common.TopicPartition;
  * <p>On the user's Kafka, these are the offsets that each stage has consumed during the run.
  * Outputs without our headers are ignored, but a missing result still counts as lost.
  *
- * @param committed the offsets of each stage after its workers have stopped; null if the run has
- *     its topics to itself, so that all of their records count
+ * @param committed the offsets of each stage after its workers have stopped; null if the run is the
+ *     only user of its topics, so that all of their records count
  */
 public record AuditScope(RunStart start, Map<String, Map<TopicPartition, Long>> committed) {
 

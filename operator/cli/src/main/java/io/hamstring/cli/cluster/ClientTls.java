@@ -30,8 +30,9 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /**
- * The certificates and the key of a kubeconfig, in the formats that kubectl reads. The client
- * library takes each PKCS#8 key for RSA, and trusts public CAs in addition to the cluster's.
+ * Loads the certificates and the key of a kubeconfig, in the formats that kubectl reads. The
+ * fabric8 client is not used for this because it treats every PKCS#8 key as RSA, and trusts public
+ * CAs in addition to the cluster's CA.
  */
 final class ClientTls {
 
@@ -42,9 +43,11 @@ final class ClientTls {
   private final TrustManager[] trust;
 
   /**
-   * Reads the files. Relative paths begin at the folder of the kubeconfig that contains them.
+   * Reads the certificates and the key. Relative paths are resolved against the directory of the
+   * kubeconfig that contains them.
    *
-   * @throws IOException if one is unusable; the message names its field
+   * @throws IOException if a certificate or the key is unusable; the message contains the field
+   *     name
    */
   ClientTls(Cluster cluster, Path clusterFolder, AuthInfo user, Path userFolder)
       throws IOException {
@@ -141,7 +144,7 @@ final class ClientTls {
               .formatted(field));
     }
 
-    /** The text can be a private key. */
+    /** Omits the PEM text, which can be a private key. */
     @Override
     public String toString() {
       return field;

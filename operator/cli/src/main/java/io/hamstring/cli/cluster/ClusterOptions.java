@@ -17,7 +17,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options of each command that uses a cluster, and the connection that they describe. */
+/**
+ * The options shared by all commands that access a Kubernetes cluster, and the resulting
+ * connection.
+ */
 public final class ClusterOptions {
 
   private static final int FAILED = 1;
@@ -85,7 +88,7 @@ public final class ClusterOptions {
       connection = Kubeconfig.read(kubeconfig, context, variables, pluginMessages);
       var config = connection.config();
       context = config.getCurrentContext().getName();
-      // A person is waiting.
+      // Retry only once, because the command is interactive.
       config.setRequestRetryBackoffLimit(1);
       if (namespace == null || namespace.isEmpty()) {
         namespace = config.getNamespace() == null ? "default" : config.getNamespace();
@@ -106,7 +109,10 @@ public final class ClusterOptions {
     return context;
   }
 
-  /** The pipeline with this name, or without a name all pipelines of the namespace; never none. */
+  /**
+   * The named pipeline, or all pipelines in the namespace if no name is given. Throws instead of
+   * returning an empty list.
+   */
   public List<HamstringPipeline> pipelines(KubernetesClient client, String name)
       throws IOException {
     var pipelines = find(client, name);
@@ -126,7 +132,10 @@ public final class ClusterOptions {
         : Stream.ofNullable(inNamespace.withName(name).get()).toList();
   }
 
-  /** Names the pipelines that exist, if the user may list them. */
+  /**
+   * A message suffix that suggests existing pipelines; empty if the user is not allowed to list
+   * them.
+   */
   private static String suggestions(KubernetesClient client) {
     List<HamstringPipeline> all;
     try {
@@ -151,7 +160,10 @@ public final class ClusterOptions {
             .collect(Collectors.joining(", ", "; try ", ""));
   }
 
-  /** The client's own messages contain the URL, which for a local run is a secret. */
+  /**
+   * Describes a failure without using the client's own message, which contains the API server URL.
+   * In a local run, that URL is a secret.
+   */
   public String explain(KubernetesClientException failure) {
     return switch (failure.getCode()) {
       case HttpURLConnection.HTTP_UNAUTHORIZED ->

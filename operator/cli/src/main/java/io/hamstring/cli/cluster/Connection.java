@@ -33,7 +33,7 @@ record Connection(
         });
   }
 
-  /** The cause and the remedy of a request without a response. */
+  /** Explains the cause and remedy for a request that received no response. */
   String explainNoResponse(Throwable failure) {
     var cause =
         Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "no connection");

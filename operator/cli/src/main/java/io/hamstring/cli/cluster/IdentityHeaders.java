@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  */
 final class IdentityHeaders implements Interceptor {
 
-  /** The API server decodes the names of extra attributes, which often contain a slash. */
+  /**
+   * Percent-encodes the names of extra attributes, which often contain a slash. The API server
+   * decodes them.
+   */
   private static final Escaper HEADER_NAME = new PercentEscaper("!#$&'*+-.^_`|~", false);
 
   private static final CharMatcher PRINTABLE_ASCII = CharMatcher.inRange(' ', '~');
@@ -62,7 +65,8 @@ final class IdentityHeaders implements Interceptor {
   private void add(String field, String header, List<String> values) throws IOException {
     for (var value : Objects.requireNonNullElse(values, List.<String>of())) {
       if (Kubeconfig.isSet(value)) {
-        // The JDK would send question marks instead, which is another identity.
+        // The JDK would replace non-ASCII characters with question marks, which would impersonate a
+        // different identity.
         if (!PRINTABLE_ASCII.matchesAllOf(value)) {
           throw new IOException(
               "the kubeconfig's '%s' contains non-ASCII characters, which are not supported; %s"

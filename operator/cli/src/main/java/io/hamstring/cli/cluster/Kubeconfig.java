@@ -36,7 +36,10 @@ final class Kubeconfig {
   private final Map<Path, Config> files = new LinkedHashMap<>();
   private final String names;
 
-  /** A named element of a kubeconfig, and the folder at which its relative paths begin. */
+  /**
+   * A named element of a kubeconfig, and the directory against which its relative paths are
+   * resolved.
+   */
   private record Entry<T>(T element, Path folder) {}
 
   private Kubeconfig(List<Path> candidates) throws IOException {
@@ -55,11 +58,11 @@ final class Kubeconfig {
 
   /**
    * Reads the settings of a client. Each field that affects the route or the identity is applied or
-   * refused.
+   * rejected.
    *
    * @param file the file that the user has named, or null
    * @param context the context that the user has named, or null
-   * @param messages where a login plugin talks to the user
+   * @param messages the destination of a credential plugin's stderr
    * @throws IOException if the settings are incomplete or unsupported; the message has the remedy
    */
   static Connection read(
@@ -99,8 +102,9 @@ final class Kubeconfig {
     var identity = new IdentityHeaders(user);
     var tls = new ClientTls(cluster, clusterEntry.folder, user, userEntry.folder);
 
-    // The client library gets only what it applies as kubectl does. It renews the token of an
-    // auth-provider, and then writes it to the file that it finds in the user's entry.
+    // Pass the client library only the fields that it handles as kubectl does. The original user
+    // entry is reused because the library renews an auth-provider's token and writes it to the file
+    // recorded in that entry.
     var tokenOnly = new AuthInfo();
     tokenOnly.setAuthProvider(user.getAuthProvider());
     userEntry.element.setUser(tokenOnly);
@@ -151,7 +155,10 @@ final class Kubeconfig {
             .formatted(names, LOCAL_RUN));
   }
 
-  /** Of several files, the first one that has the name wins. */
+  /**
+   * Finds a cluster, user or context by name. The first file that defines the name takes
+   * precedence.
+   */
   private <T> Optional<Entry<T>> find(
       String kind, String name, Function<Config, List<T>> list, Function<T, String> nameOf)
       throws IOException {
@@ -173,7 +180,10 @@ final class Kubeconfig {
     return Optional.empty();
   }
 
-  /** An address without a scheme means plain HTTP, unless that would expose credentials. */
+  /**
+   * The API server URI. An address without a scheme defaults to HTTP, or to HTTPS if there are
+   * credentials or TLS settings.
+   */
   private static URI serverOf(Cluster cluster, AuthInfo user) throws IOException {
     boolean hasTls =
         !user.equals(new AuthInfo())
@@ -213,7 +223,7 @@ final class Kubeconfig {
     try {
       return KubeConfigUtils.parseConfig(file.toFile());
     } catch (RuntimeException invalid) {
-      // The parser's message can quote a token.
+      // Omit the parser's message, which can contain a token.
       throw new IOException(
           file + " is not a readable kubeconfig; run 'kubectl config view' to see the error",
           invalid);

@@ -41,7 +41,10 @@ final class Login {
   private final Path folder;
   private final Redirect messages;
 
-  /** What the plugin is told about the cluster, or null. */
+  /**
+   * The cluster information passed to the credential plugin; null unless {@code provideClusterInfo}
+   * is set.
+   */
   private final ObjectNode clusterInfo;
 
   private Instant expiry = Instant.MAX;
@@ -49,8 +52,9 @@ final class Login {
   /**
    * Logs in, and stores the token or certificate in {@code user}.
    *
-   * @param folder where the user's relative paths begin
-   * @param messages where the plugin talks to the user, who may have to open a page
+   * @param folder the base directory for relative paths in {@code user}
+   * @param messages the destination of the plugin's stderr, which may ask the user to open a login
+   *     page
    * @throws IOException if there are no credentials; the message has the remedy
    */
   Login(AuthInfo user, Path folder, Cluster cluster, Path clusterFolder, Redirect messages)
@@ -106,7 +110,10 @@ final class Login {
     }
   }
 
-  /** The client library uses a stored token, and renews only that of OpenID Connect. */
+  /**
+   * Fails if an auth-provider has no usable token. The client library uses a stored token, and can
+   * renew only OpenID Connect tokens.
+   */
   private static void requireToken(AuthProviderConfig provider) throws IOException {
     Map<String, String> settings = Objects.requireNonNullElse(provider.getConfig(), Map.of());
     boolean canRenew = "oidc".equals(provider.getName()) && isSet(settings.get("refresh-token"));

@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The HTTP proxy in front of an API server, chosen by the rules of kubectl. The client library has
- * other rules: it takes the scheme of the proxy for that of the server, and proxies loopback.
+ * The HTTP proxy in front of an API server, chosen by the rules of kubectl. The client library's
+ * rules differ: it confuses the proxy's scheme with the server's, and also proxies loopback
+ * addresses.
  *
  * @param origin the kubeconfig field or the environment variable that names the proxy
  * @param login {@code user:password}, or null
@@ -131,7 +132,10 @@ record ProxyRoute(String origin, HostAndPort address, String login) {
         origin, address.get().withDefaultPort(HTTP_PORT), login == null ? null : decoded(login));
   }
 
-  /** A percent sign that starts no escape, and a plus sign, stand for themselves. */
+  /**
+   * Percent-decodes a {@code user:password} pair. Plus signs, and percent signs that do not start
+   * an escape, are kept literally.
+   */
   private static String decoded(String login) {
     var escaped = login.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B");
     return URLDecoder.decode(escaped, UTF_8) + (login.contains(":") ? "" : ":");
@@ -141,7 +145,8 @@ record ProxyRoute(String origin, HostAndPort address, String login) {
     http.proxyType(HttpClient.ProxyType.HTTP)
         .proxyAddress(new InetSocketAddress(address.getHost(), address.getPort()));
     if (login != null) {
-      // By default, the JDK sends no password with CONNECT. It reads this at its first request.
+      // By default, the JDK disables Basic authentication for CONNECT. It reads this property once,
+      // at its first request.
       System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
       http.proxyAuthorization(HttpClientUtils.basicCredentials(login));
     }

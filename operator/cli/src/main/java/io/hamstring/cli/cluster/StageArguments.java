@@ -31,7 +31,7 @@ public final class StageArguments {
     return cluster.pipelines(client, pipeline).get(0);
   }
 
-  /** The settings of the stage's workers. An edit that the operator has refused does not count. */
+  /** The settings of the stage's workers, ignoring any spec edit that the operator has rejected. */
   public WorkerSettings settingsIn(HamstringPipeline resource) throws IOException {
     var resolution =
         SpecResolver.resolveApplied(AppliedSpec.withEffectiveSpec(resource).orElse(resource));

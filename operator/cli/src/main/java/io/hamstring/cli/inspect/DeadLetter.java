@@ -40,7 +40,7 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
     return header(DeadLetterHeaders.BODY).equals(DeadLetterHeaders.WHOLE);
   }
 
-  /** The place of the record that has failed. */
+  /** The topic, partition and offset of the failed record. */
   String origin() {
     return "%s-%s@%s"
         .formatted(
@@ -49,7 +49,7 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
             header(DeadLetterHeaders.OFFSET));
   }
 
-  /** The record that has failed, as JSON. Only a dead letter with a body has it. */
+  /** The failed record as JSON. Requires {@link #hasBody}. */
   String original(WorkerSettings settings) {
     var headers = List.of(record.headers().toArray());
     int added = headers.stream().map(Header::key).toList().lastIndexOf(DeadLetterHeaders.BODY);

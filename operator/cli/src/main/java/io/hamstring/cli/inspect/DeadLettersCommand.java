@@ -142,7 +142,10 @@ public final class DeadLettersCommand implements Callable<Integer> {
     }
   }
 
-  /** As in the operator, the group's offset counts, and without one the status. */
+  /**
+   * The offsets at which a replay would start. As in the operator, the group's committed offset
+   * takes precedence over the pipeline status.
+   */
   private static Map<TopicPartition, Long> startsOfReplay(
       TopicDescription topic,
       Map<TopicPartition, OffsetAndMetadata> committed,

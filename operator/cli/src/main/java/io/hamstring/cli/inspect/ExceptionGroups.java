@@ -21,7 +21,10 @@ final class ExceptionGroups {
 
   private final MostFrequent<String, Group> groups = new MostFrequent<>(MAX_KEPT);
 
-  /** All groups share one limit, because most of them have few messages. */
+  /**
+   * Message counts for all groups. They share one limit, because most groups have few distinct
+   * messages.
+   */
   private final MostFrequent<Message, Message> messages = new MostFrequent<>(MAX_KEPT_MESSAGES);
 
   private long total;
@@ -56,7 +59,10 @@ final class ExceptionGroups {
     return lines.stream().map(PrintableText::of).toList();
   }
 
-  /** None if the group has only the message of its example. */
+  /**
+   * Rows for a group's most frequent messages; empty if all of its dead letters have the same
+   * message.
+   */
   private List<String> messageRows(String exception, long count) {
     var shown =
         messages.largestFirst().stream()

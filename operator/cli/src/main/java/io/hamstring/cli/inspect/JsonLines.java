@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.stream.Collectors;
 
-/** Prints lines of JSON that cannot control a terminal, and still parse to the same values. */
+/**
+ * Prints JSON lines with terminal control characters escaped, so that they still parse to the same
+ * values.
+ */
 final class JsonLines {
 
   private final PrintStream out;

@@ -74,7 +74,8 @@ final class KafkaOptions {
           Objects.requireNonNullElse(bootstrapServer, settings.kafka().bootstrapServers()));
     }
     var properties = properties();
-    // Whoever may edit the pipeline must not choose where the user's password goes.
+    // Never fall back to the pipeline's address here, or anyone who can edit the pipeline could
+    // redirect the user's credentials.
     var address = bootstrapServer == null ? properties.get("bootstrap.servers") : bootstrapServer;
     if (address == null) {
       throw new IOException(
@@ -90,7 +91,10 @@ final class KafkaOptions {
     return new KafkaConnection(address, properties);
   }
 
-  /** Kafka's client gets tokens only from the URLs and files in two lists, which begin empty. */
+  /**
+   * Adds the configured OAuth token URL and files to the Kafka client's two allowlists, which are
+   * empty by default.
+   */
   private static void allowTokenSource(Map<String, String> properties) {
     var url = properties.getOrDefault(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL, "");
     allow("urls", url);
@@ -123,8 +127,8 @@ final class KafkaOptions {
     properties
         .stringPropertyNames()
         .forEach(name -> byName.put(name, properties.getProperty(name)));
-    // Kafka would ignore the settings that a byte order mark or UTF-16 spoils, such as the one for
-    // TLS.
+    // A byte order mark or UTF-16 corrupts property names, and Kafka would ignore those properties,
+    // including the TLS setting.
     if (byName.keySet().stream().anyMatch(name -> !name.matches("\\p{Print}*"))) {
       throw new IOException(
           ("--command-config: %s contains a non-ASCII property name; save the file as plain text"
@@ -155,7 +159,7 @@ final class KafkaOptions {
       return "authentication to Kafka at %s failed (%s); check --command-config"
           .formatted(kafka, cause.getMessage());
     }
-    // The parser's message can quote a part of the password.
+    // Omit the JAAS parser's message, which can contain part of the password.
     if (Stream.of(cause.getStackTrace())
         .anyMatch(
             frame -> frame.getClassName().startsWith("org.apache.kafka.common.security.Jaas"))) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Counts keys in bounded memory. At the limit it forgets the rarer half, so that texts with an ID
- * do not hide a frequent one that follows.
+ * Counts keys in bounded memory. At the limit, the less frequent half is evicted, so that many
+ * unique keys, such as messages that contain an ID, cannot hide a frequent key that appears later.
  *
  * @param <K> what is counted
  * @param <V> what else is remembered about a key
@@ -22,7 +22,8 @@ final class MostFrequent<K, V> {
   /**
    * What is known about a key.
    *
-   * @param isComplete false if the key may have been forgotten before
+   * @param isComplete false if the key may have been evicted earlier, so that the count is a lower
+   *     bound
    */
   record Entry<V>(V value, long count, boolean isComplete) {
 
@@ -56,7 +57,7 @@ final class MostFrequent<K, V> {
         .value();
   }
 
-  /** Of equal counts, the one that began earlier comes first. */
+  /** The entries by descending count, with ties in insertion order. */
   List<Entry<V>> largestFirst() {
     return entries.values().stream().sorted(byFallingCount()).toList();
   }

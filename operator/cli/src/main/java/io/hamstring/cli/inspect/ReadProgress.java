@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Reports how far a long read has come, and ends one that has stalled. */
+/** Reports the progress of a long read, and fails a read that has stalled. */
 final class ReadProgress {
 
   private static final Duration INTERVAL = Duration.ofSeconds(3);
@@ -30,12 +30,15 @@ final class ReadProgress {
     reportedAt = nanoTime.getAsLong();
   }
 
-  /** Begins the wait for a partition. A pager may have held up the output before. */
+  /**
+   * Restarts the stall timer before a partition is read, because a pager may have blocked the
+   * output until now.
+   */
   void resume() {
     movedAt = nanoTime.getAsLong();
   }
 
-  /** Takes note of a poll that has passed so many offsets. */
+  /** Records that a poll advanced by this many offsets, and fails if the read has stalled. */
   void advance(long offsets) throws IOException {
     long now = nanoTime.getAsLong();
     done += offsets;

@@ -20,7 +20,7 @@ final class SinceConverter implements ITypeConverter<Instant> {
   @Override
   public Instant convert(String text) {
     try {
-      // Kafka gives negative times other meanings.
+      // Clamp to 0, because negative timestamps have special meanings in Kafka.
       return Instant.ofEpochMilli(Math.max(0, parse(text).toEpochMilli()));
     } catch (DateTimeParseException | IllegalArgumentException | ArithmeticException invalid) {
       throw new TypeConversionException(

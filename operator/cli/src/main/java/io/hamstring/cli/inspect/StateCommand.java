@@ -88,7 +88,7 @@ public final class StateCommand implements Callable<Integer> {
     }
     Predicate<byte[]> isWanted = key == null ? any -> true : new WantedKey(key);
     for (var input : rangesByInput.entrySet()) {
-      // The state of all workers together may not fit into memory.
+      // Read one partition at a time, because the state of all workers may not fit in memory.
       for (var range : input.getValue()) {
         var entries = new StateEntries(stage.name(), isWanted);
         reader.read(range, record -> entries.apply(input.getKey(), record));

@@ -34,8 +34,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads committed records up to fixed ends, without a consumer group. A person is waiting, so each
- * method throws a {@link KafkaException} if Kafka does not answer: soon if it has never answered.
+ * Reads committed records up to fixed end offsets, without joining a consumer group. For
+ * interactive use, each method throws a {@link KafkaException} if Kafka does not respond, and fails
+ * early if Kafka has never responded.
  */
 final class TopicReader implements AutoCloseable {
 
@@ -43,13 +44,21 @@ final class TopicReader implements AutoCloseable {
   private static final Duration TRANSACTION_WAIT = Duration.ofSeconds(2);
   private static final String TIMEOUT_SETTING = "default.api.timeout.ms";
 
-  /** A call can need several consecutive responses from a slow broker. */
+  /**
+   * The default API timeout. A call can require several consecutive responses from a slow broker.
+   */
   private static final String CALL_MILLIS = "30000";
 
-  /** It includes opening the connection, and leaves a call time to ask another broker. */
+  /**
+   * The request timeout. It includes connection setup, and leaves a call enough time to try another
+   * broker.
+   */
   private static final String REQUEST_MILLIS = "10000";
 
-  /** Without any response in this time, the address or the security settings are wrong. */
+  /**
+   * If no broker responds within this time, the address or the security settings are assumed to be
+   * wrong.
+   */
   private static final Duration FIRST_RESPONSE = Duration.ofSeconds(6);
 
   private static final Map<String, String> SETTINGS =
@@ -58,7 +67,7 @@ final class TopicReader implements AutoCloseable {
           "enable.auto.commit", "false",
           "auto.offset.reset", "none",
           "allow.auto.create.topics", "false",
-          // The next partition waits for the answer to the last fetch.
+          // Short, because the next partition cannot be fetched until the previous fetch returns.
           "fetch.max.wait.ms", "20",
           "enable.metrics.push", "false");
 
@@ -68,10 +77,10 @@ final class TopicReader implements AutoCloseable {
   private final ReadProgress progress;
   private final Consumer<String> notes;
 
-  /** The offsets from {@code start} up to, but without, {@code end}. */
+  /** An offset range from {@code start} (inclusive) to {@code end} (exclusive). */
   record Range(TopicPartition partition, long start, long end) {}
 
-  /** Takes the records of a range. */
+  /** Receives the records of a range. */
   @FunctionalInterface
   interface RecordHandler {
     void handle(ConsumerRecord<byte[], byte[]> record) throws IOException;
@@ -81,7 +90,7 @@ final class TopicReader implements AutoCloseable {
     this.notes = notes;
     progress = new ReadProgress(notes, System::nanoTime);
     var settings = kafka.clientSettings(SETTINGS);
-    // A slow login may need more, so the user's own limit counts.
+    // The user's timeout takes precedence, because slow authentication may require more time.
     hasOwnTimeout = settings.putIfAbsent(TIMEOUT_SETTING, CALL_MILLIS) != null;
     settings.put(
         "request.timeout.ms", hasOwnTimeout ? settings.get(TIMEOUT_SETTING) : REQUEST_MILLIS);
@@ -106,7 +115,7 @@ final class TopicReader implements AutoCloseable {
     }
   }
 
-  /** The offsets of a group; none if the user may not describe it. */
+  /** A group's committed offsets; empty if the user is not authorized to describe the group. */
   Map<TopicPartition, OffsetAndMetadata> offsetsOf(String group) {
     try {
       return await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
@@ -116,9 +125,9 @@ final class TopicReader implements AutoCloseable {
   }
 
   /**
-   * Finds what there is to read now. A range ends at the last stable offset, and none is empty.
+   * The non-empty offset ranges that can be read now. Each ends at the last stable offset.
    *
-   * @param since where to begin at the earliest, or null
+   * @param since the earliest timestamp to read, or null
    */
   List<Range> ranges(
       TopicDescription topic, ToLongFunction<TopicPartition> firstOffset, Instant since) {
@@ -150,8 +159,8 @@ final class TopicReader implements AutoCloseable {
   }
 
   /**
-   * The last stable offsets. A running stage nearly always has an open transaction, so only one
-   * that outlasts a short wait is worth a note.
+   * The last stable offsets. A running stage nearly always has an open transaction, so the user is
+   * warned only if a transaction is still open after a short wait.
    */
   private Map<TopicPartition, Long> stableEnds(String topic, List<TopicPartition> partitions) {
     var latest =
@@ -230,7 +239,10 @@ final class TopicReader implements AutoCloseable {
         .get();
   }
 
-  /** A listener that expects a login responds once, and then closes the connection. */
+  /**
+   * Whether a broker has responded and no connection was closed. A listener that requires
+   * authentication responds once, and then closes the connection.
+   */
   private boolean isKafkaResponding() {
     return hasCounted("response-total") && !hasCounted("connection-close-total");
   }

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Selects a key by its text, or by the form in which a line of JSON has it. */
+/**
+ * Matches a key given as plain text, or in the JSON-escaped or Base64 form that {@code hamstring
+ * state} prints.
+ */
 final class WantedKey implements Predicate<byte[]> {
 
   private final List<byte[]> readings;
@@ -29,7 +32,10 @@ final class WantedKey implements Predicate<byte[]> {
     return readings.stream().anyMatch(reading -> Arrays.equals(reading, key));
   }
 
-  /** A small binary number is valid UTF-8, but no command line can hold its zero bytes. */
+  /**
+   * Decodes JSON escapes. A small binary number is valid UTF-8, but its zero bytes cannot be passed
+   * on a command line.
+   */
   private static Optional<byte[]> unescaped(String text) {
     try {
       return Optional.of(new ObjectMapper().readValue('"' + text + '"', String.class))

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the local copies of the files in a container's image. Its mounts hide the image.
+ * Maps paths in a container's image to local copies. Volume mounts take precedence over the image.
  *
- * @param folder stands for the image's {@code /app}; null if there are no copies
+ * @param folder the local equivalent of the image's {@code /app}; null if there are no copies
  */
 record ImageFiles(Path folder, PodFolder pod, Container container) {
 
@@ -42,7 +42,10 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
                     exactCopy(inImage(match.group())).map(Path::toString).orElse(match.group())));
   }
 
-  /** An empty folder of the pod, unless {@code workingDir} is mounted or has a copy. */
+  /**
+   * The container's local working directory: {@code workingDir} if it is mounted or has a local
+   * copy, otherwise an empty directory of the pod.
+   */
   Path workingFolder() throws IOException {
     if (container.getWorkingDir() == null) {
       return pod.workingFolder(container);
@@ -58,7 +61,10 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
     return Stream.concat(container.getCommand().stream(), container.getArgs().stream()).toList();
   }
 
-  /** So many of the first words can be scripts: after an interpreter alone, one argument too. */
+  /**
+   * How many leading {@link #words} can be scripts: the whole command, plus the first argument if
+   * the command is a single word, such as an interpreter.
+   */
   int scriptWords() {
     return container.getCommand().size() == 1 ? 2 : container.getCommand().size();
   }
@@ -66,7 +72,8 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
   /**
    * Returns the local form of a word that can be a script.
    *
-   * @param sidecars those of all stages, so that no stage runs the script of another one
+   * @param sidecars the sidecars of all stages, used to prevent a stage from running another
+   *     stage's script
    * @throws MissingConfigException if it is not clear which file is meant
    */
   String script(String word, Supplier<List<Container>> sidecars) {
@@ -115,7 +122,10 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
     return exactCopy(inImage(word)).map(List::of).orElseGet(() -> search(inImage(word)));
   }
 
-  /** A program of this machine, such as /usr/bin/python3.11, needs no copy. */
+  /**
+   * Whether the word is the path of a file in the image. A file that exists on this machine, such
+   * as /usr/bin/python3.11, needs no copy.
+   */
   private boolean isOfImage(String word) {
     return FILE.matcher(word).matches()
         && !isMounted(inImage(word))
@@ -139,7 +149,7 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
         : Optional.of(folder.resolve(APP.relativize(path))).filter(Files::exists);
   }
 
-  /** The files that share the longest end with this path. */
+  /** The local files that share the longest path suffix with this path. */
   private List<Path> search(Path path) {
     var files = filesIn(folder.toFile(), MAX_DEPTH).sorted().toList();
     for (int first = 0; first < path.getNameCount(); first++) {
@@ -162,7 +172,10 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
                     : Stream.of(file.toPath()));
   }
 
-  /** A virtual environment of Python can have any name. */
+  /**
+   * Skips dependency and Git directories. A Python virtual environment can have any name, so it is
+   * recognized by its {@code pyvenv.cfg}.
+   */
   private static boolean isSearched(File file) {
     return !NOT_SEARCHED.contains(file.getName()) && !new File(file, "pyvenv.cfg").exists();
   }

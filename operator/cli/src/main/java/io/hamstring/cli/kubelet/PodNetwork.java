@@ -10,8 +10,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * Keeps the ports of pods apart. On Linux, each pod gets a loopback address of its own. Where only
- * 127.0.0.1 exists, as on macOS, each worker gets a port of its own. Not thread-safe.
+ * Prevents port conflicts between local pods. On Linux, each pod gets a loopback address of its
+ * own. Where only 127.0.0.1 exists, as on macOS, each worker gets a port of its own. Not
+ * thread-safe.
  */
 final class PodNetwork {
 
@@ -35,11 +36,14 @@ final class PodNetwork {
   }
 
   static PodNetwork ofThisMachine() {
-    // A user may have added some of the first addresses, but hardly the last one.
+    // Probe the last address, because a user may have configured aliases for the first few.
     return new PodNetwork(ServerProcess.isFree(address(ADDRESSES - 1), 0));
   }
 
-  /** Places a new pod beside the others, whose ports are theirs even while they restart. */
+  /**
+   * Assigns an address or port to a new pod. The ports of the other pods stay reserved even while
+   * they restart.
+   */
   Placement place(Pod pod, List<Pod> others) {
     return hasManyAddresses
         ? new Placement(pod, freeAddress(pod))
@@ -74,7 +78,10 @@ final class PodNetwork {
         .map(ContainerPort::getContainerPort);
   }
 
-  /** Only a container that reads its port from the worker's variable can get another one. */
+  /**
+   * Changes the worker's HTTP port, in those containers that read it from the worker's environment
+   * variable.
+   */
   private static Pod withWorkerPort(Pod pod, int port) {
     var changed = new PodBuilder(pod).build();
     for (var container : changed.getSpec().getContainers()) {

@@ -7,14 +7,14 @@ import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 
 /**
- * Sizes a local worker's heap by its memory limit, as the JVM does in a container. The user's own
- * share or size wins.
+ * Sizes a local worker's heap by its memory limit, as the JVM does in a container. A heap
+ * percentage or size set by the user takes precedence.
  *
  * @param javaRelease the release of the Java that runs the worker, such as 17
  */
 record WorkerHeap(int javaRelease) {
 
-  /** Java 26 warns of {@code MaxRAM}, 27 ignores it, and 28 refuses it. */
+  /** Java 26 warns about {@code -XX:MaxRAM}, 27 ignores it, and 28 rejects it. */
   private static final int LAST_WITH_MAX_RAM = 25;
 
   private static final Pattern SHARE = Pattern.compile("-XX:MaxRAMPercentage=(\\d+(?:\\.\\d+)?)");
@@ -26,7 +26,7 @@ record WorkerHeap(int javaRelease) {
    * @param limitBytes null if the container has no limit
    */
   List<String> applyTo(List<String> worker, Long limitBytes, Map<String, String> variables) {
-    // The JVM reads them in this order, and then the command line.
+    // The JVM reads these variables in this order, followed by the command line.
     var usersOptions =
         variables.getOrDefault("JAVA_TOOL_OPTIONS", "")
             + " "

@@ -11,7 +11,9 @@ import java.util.function.Consumer;
 /** Reads the lines that were added to a file. Not thread-safe. */
 final class LogTail {
 
-  /** Enough for a stack overflow as one line of JSON. The rest of a line is left out. */
+  /**
+   * Large enough for the trace of a stack overflow as one JSON line. Longer lines are truncated.
+   */
   private static final int MAX_LINE_BYTES = 1 << 20;
 
   private static final int CHUNK_BYTES = 1 << 16;
@@ -26,7 +28,7 @@ final class LogTail {
     this.receiver = receiver;
   }
 
-  /** Passes on the lines that are complete now. */
+  /** Passes newly completed lines to the receiver. */
   void poll() {
     long end = file.toFile().length();
     if (end <= position) {
@@ -41,7 +43,7 @@ final class LogTail {
         add(chunk);
       } while (chunk.length > 0 && position < end);
     } catch (IOException deleted) {
-      // The run does not depend on its logs.
+      // Ignored, because an unreadable log must not fail the run.
     }
   }
 

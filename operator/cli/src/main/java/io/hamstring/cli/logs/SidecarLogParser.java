@@ -27,7 +27,10 @@ final class SidecarLogParser implements Consumer<String> {
   private boolean isInHiddenFrame;
   private boolean wasLastOfUser;
 
-  /** The first line of the next traceback. It says so if that continues the last one. */
+  /**
+   * The heading of the next traceback: the default title, or Python's line that chains it to the
+   * previous exception.
+   */
   private String title = TITLE;
 
   SidecarLogParser(StageConsole console, Path log) {
@@ -44,7 +47,7 @@ final class SidecarLogParser implements Consumer<String> {
       title = wasLastOfUser ? line : TITLE;
       return;
     }
-    // A frame begins the traceback, because a syntax error has no title.
+    // Start the traceback at its first frame, because syntax errors have no title line.
     if (line.startsWith(FRAME)) {
       isInHiddenFrame = NOT_THE_USERS.matcher(line).find();
       if (traceback.isEmpty()) {
@@ -63,7 +66,10 @@ final class SidecarLogParser implements Consumer<String> {
     }
   }
 
-  /** An exception without a frame of the user was caught again, or the worker reports it. */
+  /**
+   * Prints the traceback if it contains a frame of the user's code. Any other exception was either
+   * caught or is reported by the worker.
+   */
   private void endTraceback(String type, String lastLine) {
     wasLastOfUser = traceback.size() > 1;
     if (wasLastOfUser) {

@@ -52,7 +52,8 @@ final class StageConsole {
   /**
    * Prints an exception if it is new.
    *
-   * @param origin its type and frames; not its message, which may quote a record
+   * @param origin the type and frames that identify the exception; excludes the message, which may
+   *     quote a record
    */
   void exception(List<String> origin, List<String> text, Path log) {
     if (shownOrigins.size() > MAX_EXCEPTIONS || !shownOrigins.add(List.copyOf(origin))) {

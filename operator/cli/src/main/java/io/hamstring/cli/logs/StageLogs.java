@@ -18,7 +18,7 @@ public final class StageLogs {
   private final Map<String, StageConsole> consoles = new LinkedHashMap<>();
   private final Map<String, String> sidecarByStage = new HashMap<>();
 
-  /** A log outlives its pod. */
+  /** Kept after a pod is gone, because its log file remains. */
   private final Map<Path, LogTail> tails = new LinkedHashMap<>();
 
   private final Map<Path, String> stageBySidecarLog = new TreeMap<>();
@@ -36,7 +36,7 @@ public final class StageLogs {
     }
   }
 
-  /** Prints what is new in the logs of these and of earlier pods. */
+  /** Prints new log lines of these pods and of all pods seen earlier. */
   public void poll(List<LocalPod> pods) {
     pods.stream().filter(pod -> consoles.containsKey(pod.stage())).forEach(this::follow);
     tails.values().forEach(LogTail::poll);

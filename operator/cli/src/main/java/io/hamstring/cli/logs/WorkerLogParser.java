@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds what comes from the user's code among the JSON lines of a worker's log. */
+/** Extracts the output and exceptions of the user's code from a worker's JSON log. */
 record WorkerLogParser(StageConsole console, Path log) implements Consumer<String> {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -84,7 +84,8 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
   }
 
   /**
-   * A long trace keeps both ends: where a library has thrown, and where the stage has called it.
+   * The stack frames outside Hamstring, its core libraries and the JDK. A long trace keeps both
+   * ends: where a library threw, and where the stage called it.
    */
   private static List<String> frames(JsonNode thrown) {
     var frames = new ArrayList<String>();

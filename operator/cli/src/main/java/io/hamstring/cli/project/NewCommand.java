@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class NewCommand implements Callable<Integer> {
 
-  /** Valid for a pipeline, an image and a Maven artifact. */
+  /** A name that is valid for a pipeline, an image and a Maven artifact. */
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
   private static final String NAME_RULE =
@@ -124,9 +124,12 @@ public final class NewCommand implements Callable<Integer> {
     return name;
   }
 
-  /** A new Git repository counts as empty. */
+  /**
+   * Fails unless the directory is new or empty and usable for the build. A directory that contains
+   * only {@code .git} counts as empty.
+   */
   private void requireUsable(Path project) throws IOException, RunFailedException {
-    // The first separates the entries of a class path, and Maven decodes the second in a file URL.
+    // ':' separates class path entries, and Maven decodes '%' in file URLs.
     if (language == Language.JAVA && project.toString().matches("(?s).*[:%].*")) {
       throw mistake(
           "Maven cannot build in %s; choose a directory without ':' or '%%' in its path"
@@ -154,7 +157,10 @@ public final class NewCommand implements Callable<Integer> {
     return files;
   }
 
-  /** The messages of these two exceptions are only a path. */
+  /**
+   * Describes a failure. Access-denied and file-exists exceptions need extra text, because their
+   * message is only a path.
+   */
   private static String why(IOException failure) {
     if (failure instanceof AccessDeniedException) {
       return "permission denied for " + failure.getMessage();

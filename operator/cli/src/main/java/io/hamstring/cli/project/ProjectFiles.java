@@ -18,7 +18,9 @@ final class ProjectFiles {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Adds the text files of a template, with values in place of {@code @name@} and the version. */
+  /**
+   * Adds a template's text files, replacing the {@code @name@} and {@code @version@} placeholders.
+   */
   void addTemplate(Path template, String name, String version) throws IOException {
     add(
         template,
@@ -45,8 +47,8 @@ final class ProjectFiles {
   }
 
   /**
-   * Writes to an absolute path, and replaces no file. If it fails, it removes what it has created,
-   * and only that.
+   * Writes the files to an absolute path without overwriting any. On failure, it removes only what
+   * it created.
    */
   void writeTo(Path project) throws IOException {
     var created = new ArrayDeque<Path>();

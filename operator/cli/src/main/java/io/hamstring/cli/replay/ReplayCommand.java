@@ -167,7 +167,8 @@ public final class ReplayCommand implements Callable<Integer> {
       }
       preview(planned, dryRun);
       confirm();
-      // The dry run is still there only if nobody has made another request since.
+      // The dry run is still in the spec only if nobody has submitted another request in the
+      // meantime.
       client.update(
           current -> {
             if (!current.asksFor(dryRun) && !current.asksFor(request)) {
@@ -282,8 +283,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /**
-   * Removes the dry run. The request that it has replaced returns only if the operator still knows
-   * its result, because it could otherwise run again.
+   * Removes the dry run from the spec. The request that it replaced is restored only if the status
+   * still contains that request's result, because it could otherwise run again.
    */
   private void withdraw(RequestClient client, ReplayRequest dryRun, StageRequests before) {
     try {
@@ -303,7 +304,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /**
-   * Prints the phases, and returns the resource that shows the success; empty after the timeout.
+   * Polls the request and prints its phases. Returns the resource once the request has succeeded,
+   * or empty on timeout.
    */
   private Optional<StageRequests> follow(RequestClient client, ReplayRequest request)
       throws IOException, InterruptedException {
@@ -325,7 +327,8 @@ public final class ReplayCommand implements Callable<Integer> {
   private boolean hasSucceeded(StageRequests current, ReplayRequest request) throws IOException {
     var status = current.statusOf(request.id());
     var phase = status.map(Replay::phase).orElse(Replay.Phase.PENDING);
-    // A request that has begun can complete although it was removed, so its status decides.
+    // A request that has started can complete even if it is removed from the spec, so rely on its
+    // status.
     if (phase.isBeforeStart() && !current.asksFor(request)) {
       throw vanished("");
     }

@@ -13,10 +13,13 @@ import java.net.HttpURLConnection;
 /** Reads and replaces the request of one stage at the API server. */
 record RequestClient(Resource<HamstringPipeline> pipeline, String stage) {
 
-  /** Each update of the status changes the resource's version too. */
+  /**
+   * The number of attempts after conflicts, which also occur because each status update changes the
+   * resource version.
+   */
   private static final int MAX_ATTEMPTS = 10;
 
-  /** Decides about the stage's entry. After a conflict, it decides again. */
+  /** Computes the stage's entry in {@code spec.replays}. It is called again after each conflict. */
   @FunctionalInterface
   interface Edit {
 
@@ -32,7 +35,7 @@ record RequestClient(Resource<HamstringPipeline> pipeline, String stage) {
     return new StageRequests(resource, stage);
   }
 
-  /** Changes only the version of the resource that the edit has seen. */
+  /** Applies the edit with optimistic locking, and retries on conflict. */
   void update(Edit edit) throws IOException {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       var current = read();
@@ -61,7 +64,8 @@ record RequestClient(Resource<HamstringPipeline> pipeline, String stage) {
       if (failure.getCode() == HttpURLConnection.HTTP_CONFLICT) {
         return false;
       }
-      // The client's own messages contain the URL, which for a local run is a secret.
+      // Omit the client's own message. It contains the API server URL, which in a local run is a
+      // secret.
       throw new IOException(
           failure.getStatus() == null || failure.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR
               ? ("the API server did not confirm the change%s; check 'hamstring status' before"

@@ -85,7 +85,8 @@ final class RequestOptions {
   }
 
   /**
-   * It has an ID of its own, so the result of an earlier dry run cannot be taken for its result.
+   * A dry run of the request. It gets a new ID, so that the result of an earlier dry run is not
+   * mistaken for its result.
    */
   static ReplayRequest dryRunOf(ReplayRequest request) {
     return new ReplayRequest(

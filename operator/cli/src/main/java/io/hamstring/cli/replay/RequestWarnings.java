@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a user must know before a request, beyond the numbers of its dry run. */
+/** The warnings shown before a request is confirmed, in addition to the dry run's result. */
 final class RequestWarnings {
 
   private static final Set<String> WITHOUT_TRIAL =
@@ -75,7 +75,7 @@ final class RequestWarnings {
         .findFirst();
   }
 
-  /** Only a rewind does the same work again. */
+  /** Warns if the same rewind has already completed. Other actions do not repeat their work. */
   private static Optional<String> repetition(ReplayRequest request, StageRequests current) {
     return switch (request.action()) {
       case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What one version of a pipeline's resource says about the requests of a stage. */
+/** A stage's replay requests, from one snapshot of the pipeline's spec and status. */
 record StageRequests(HamstringPipeline resource, String stage) {
 
   /** A request as an entry of {@code spec.replays}. */
@@ -47,7 +47,7 @@ record StageRequests(HamstringPipeline resource, String stage) {
         .orElse(JsonNodeFactory.instance.missingNode());
   }
 
-  /** The ID of that entry, or an empty text. */
+  /** The ID of the stage's entry in the spec, or an empty string. */
   String requestedId() {
     return entry().path("id").asText();
   }
@@ -57,8 +57,8 @@ record StageRequests(HamstringPipeline resource, String stage) {
   }
 
   /**
-   * The list with another entry for the stage. The others stay as they are, with any fields of a
-   * later release.
+   * A copy of {@code spec.replays} with the stage's entry replaced. Other entries are unchanged,
+   * including any fields added by a later release.
    */
   ArrayNode listWith(JsonNode entry) {
     var all =
@@ -84,7 +84,7 @@ record StageRequests(HamstringPipeline resource, String stage) {
     return statusOf(id).filter(replay -> replay.phase().isFinal());
   }
 
-  /** The ID of a request that runs, or that will run. A dry run does neither. */
+  /** The ID of a running or pending request, ignoring dry runs. */
   Optional<String> unfinished() {
     if (!entry().isMissingNode()
         && !entry().path("dryRun").asBoolean()
@@ -98,8 +98,8 @@ record StageRequests(HamstringPipeline resource, String stage) {
   }
 
   /**
-   * What the operator would find wrong. Without its webhook, an invalid request would hold up each
-   * other edit.
+   * Validates the spec with this request, as the operator would. Without the webhook, an invalid
+   * request would be accepted and block all other spec edits.
    */
   List<String> problemsWith(ReplayRequest request) {
     var spec = (ObjectNode) resource.getSpec().toJson();
@@ -111,7 +111,7 @@ record StageRequests(HamstringPipeline resource, String stage) {
         .problems();
   }
 
-  /** Why the operator takes no step, if its status says so. */
+  /** Why the operator is not acting on the spec, according to the status conditions. */
   Optional<String> obstacle() {
     return Optional.ofNullable(resource.getStatus())
         .map(status -> status.conditions)

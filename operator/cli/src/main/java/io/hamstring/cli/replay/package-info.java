@@ -1,2 +1,2 @@
-/** The command that makes a request of {@code spec.replays}. */
+/** The {@code hamstring replay} command, which submits a request in {@code spec.replays}. */
 package io.hamstring.cli.replay;

@@ -15,14 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The classes that the JVMs of a run have loaded, kept in the user's cache so that later runs start
- * faster. A run works without them.
+ * Class data sharing (CDS) archives for the JVMs of a run, kept in the user's cache so that later
+ * runs start faster. A run also works without them.
  *
- * @param folder {@code bin/hamstring} names one for each package and JDK; null for no archives
+ * @param folder chosen by {@code bin/hamstring} per package and JDK; null to disable the archives
  */
 record ClassArchives(Path folder) {
 
-  /** The archive of this process. {@code bin/hamstring} knows this name too. */
+  /** The archive name for the CLI process itself. {@code bin/hamstring} uses the same name. */
   static final String COMMAND = "command";
 
   static final String BROKER = "broker";
@@ -63,7 +63,9 @@ record ClassArchives(Path folder) {
     return folder != null && file(name).toFile().length() == 0;
   }
 
-  /** Lets running JVMs write the archives of these names, side by side. */
+  /**
+   * Makes running JVMs dump their archives in parallel, given their process IDs by archive name.
+   */
   void write(Map<String, Long> pids) {
     try {
       Files.createDirectories(folder);
@@ -88,7 +90,10 @@ record ClassArchives(Path folder) {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD));
   }
 
-  /** A JVM must never see half of an archive. After a failure, the next run tries again. */
+  /**
+   * Waits for a dump and moves it into place atomically, so that no JVM sees a partial archive.
+   * After a failure, the next run tries again.
+   */
   private void keep(String name, ChildProcess dump) throws IOException {
     var draft = draft(name);
     try {

@@ -14,12 +14,15 @@ public final class CleanUp implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** The action is no longer needed. */
+  /** Prevents the action from running. */
   public synchronized void cancel() {
     isDue = false;
   }
 
-  /** The second caller waits, so it does not close what the action uses. */
+  /**
+   * Synchronized so that a second caller waits, and does not close resources that the action is
+   * still using.
+   */
   private synchronized void runOnce() {
     if (isDue) {
       isDue = false;
@@ -33,7 +36,7 @@ public final class CleanUp implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException shuttingDown) {
-      // The hook has nothing left to do.
+      // The hook cannot be removed during shutdown, but it has nothing left to do.
     }
   }
 }

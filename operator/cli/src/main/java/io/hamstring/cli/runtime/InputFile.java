@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 
 /**
- * The value of an option {@code --input}.
+ * The value of one {@code --input} option.
  *
  * @param topic null for the pipeline's first input topic
  */

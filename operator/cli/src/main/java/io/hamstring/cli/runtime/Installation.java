@@ -12,7 +12,10 @@ import java.util.Map;
 /** Where the files of the local run are: in an unpacked package, or in a built checkout. */
 public sealed interface Installation {
 
-  /** The installation of this program. {@code bin/hamstring} names the package's folder. */
+  /**
+   * The installation of this program. {@code bin/hamstring} passes the package directory in {@code
+   * hamstring.home}.
+   */
   static Installation current() {
     var home = System.getProperty("hamstring.home");
     return home == null

@@ -28,8 +28,8 @@ final class RunInput {
   /**
    * A file that was read once without an error.
    *
-   * @param keepsOrder whether its records without a key go to one partition. Built-in stages do not
-   *     need that
+   * @param keepsOrder whether keyless records all go to one partition, which built-in stages do not
+   *     require
    */
   record CheckedFile(InputFile file, CheckedLog content, boolean keepsOrder) {}
 
@@ -105,8 +105,9 @@ final class RunInput {
   }
 
   /**
-   * The records of all files. Those of one topic keep their order. The topics take turns in
-   * proportion to their sizes, so that each gets records before and after a kill.
+   * The records of all files. Those of one topic keep their order. Topics are interleaved in
+   * proportion to their sizes, so that each receives records both before and after a worker is
+   * killed.
    */
   Stream<ProducerRecord<byte[], byte[]>> records() throws IOException {
     var opened = new ArrayList<Stream<ProducerRecord<byte[], byte[]>>>();
@@ -140,7 +141,10 @@ final class RunInput {
             record.topic(), 0, record.timestamp(), null, record.value(), record.headers());
   }
 
-  /** Passes on the first records of each file, and names the first one that the check refuses. */
+  /**
+   * Checks up to {@code limit} records of each file, and reports the file and number of the first
+   * rejected record.
+   */
   void check(Consumer<ProducerRecord<byte[], byte[]>> check, long limit) throws IOException {
     for (var topic : filesByTopic.entrySet()) {
       for (var checked : topic.getValue()) {

@@ -35,7 +35,7 @@ final class TableInput {
   /**
    * Assigns the files to topics, and reads each once.
    *
-   * @param files each has the name or the topic of a table
+   * @param files files whose {@code topic} is a lookup table's name or topic
    * @throws IOException if a table is ambiguous or written by a stage, or a file is invalid
    */
   TableInput(List<InputFile> files, PipelineFile pipelineFile) throws IOException {
@@ -116,7 +116,7 @@ final class TableInput {
   }
 
   /**
-   * Returns when all rows are acknowledged.
+   * Writes the rows to their topics, and waits until all are acknowledged.
    *
    * @param out receives a line for each file
    */
@@ -146,7 +146,10 @@ final class TableInput {
     }
   }
 
-  /** One partition is enough, because every worker reads the whole topic. */
+  /**
+   * Creates a compacted topic for a lookup table. One partition is enough, because every worker
+   * reads the whole topic.
+   */
   private static void createIfMissing(KafkaConnection kafka, String name)
       throws IOException, InterruptedException {
     var topic =

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.zip.ZipFile;
 
 /**
- * Orders a worker's class path as the image does: the IAM login's libraries are last, so a stage
- * keeps its own versions.
+ * Orders a worker's class path as the image does: the libraries for AWS IAM authentication come
+ * last, so that a stage's own versions take precedence.
  */
 final class WorkerClassPath {
 

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Ends a run on the user's Kafka in order. Killed workers would leave members in the groups, and
- * open transactions that block the user's consumers. Any thread may call it.
+ * Stops the workers gracefully at the end of a run on the user's Kafka. Killed workers would leave
+ * members in the groups, and open transactions that block the user's consumers. Thread-safe.
  */
 final class WorkerShutdown {
 
@@ -29,7 +29,7 @@ final class WorkerShutdown {
     this.kafka = kafka;
   }
 
-  /** Suspends the pipeline and waits for the end of its pods. A second call does nothing. */
+  /** Suspends the pipeline and waits until its pods are gone. A second call does nothing. */
   synchronized void run() throws IOException, InterruptedException {
     if (hasRun) {
       return;

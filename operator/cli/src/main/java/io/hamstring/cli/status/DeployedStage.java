@@ -14,16 +14,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What the Deployment of a stage says. Unlike the status, it is up to date without an operator.
+ * A stage's pod counts from its Deployment. Unlike the pipeline status, they are current even if
+ * the operator is down.
  *
- * @param wanted pods, including standby workers
+ * @param wanted the desired number of pods, including standby workers
  */
 record DeployedStage(int ready, int wanted, Optional<Deployment> deployment) {
 
   /**
    * Reads the Deployments of a pipeline's stages.
    *
-   * @return by stage; empty if the user may not read them
+   * @return the Deployments by stage name; empty if they cannot be read
    */
   static Map<String, DeployedStage> read(KubernetesClient client, HamstringPipeline pipeline) {
     var metadata = pipeline.getMetadata();
@@ -55,13 +56,14 @@ record DeployedStage(int ready, int wanted, Optional<Deployment> deployment) {
         Optional.ofNullable(deployment.getStatus())
             .map(DeploymentStatus::getReadyReplicas)
             .orElse(0);
-    // A rollout has one more pod.
+    // Cap the ready count, because a rollout adds a surge pod.
     return new DeployedStage(Math.min(ready, wanted), wanted, Optional.of(deployment));
   }
 
   /**
-   * The status of the first release has no numbers to compare. A stage that cannot wake wants a
-   * worker, although its Deployment has no replicas.
+   * Whether the status reports different pod counts than the Deployment. A status written by the
+   * first release has no counts. With zero replicas, the desired count is not compared, because a
+   * stage that cannot wake up still reports one desired worker.
    */
   boolean contradicts(StageStatus stage) {
     return stage.replicas != null

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Splits the message of a problem into its cause, its action and its pointer to the runbook. */
+/** Splits a problem's message into its cause, recommended action and runbook reference. */
 final class MessageLines {
 
   private static final Pattern POINTER = Pattern.compile(" (?=\\(see \\w+ in the runbook\\))");
@@ -12,8 +12,8 @@ final class MessageLines {
   private MessageLines() {}
 
   /**
-   * The action follows the last semicolon, because a quoted error can have some too. Operators that
-   * write no pointer begin their advice at the first one.
+   * Splits at the last semicolon, because a quoted error can contain semicolons too. Operator
+   * releases that write no runbook reference start the action at the first semicolon.
    */
   static List<String> of(String message) {
     var parts = POINTER.split(message, 2);

@@ -88,8 +88,8 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
   }
 
   /**
-   * The part whose change is worth a new line of output, including the untested stages, and the
-   * stages whose trial starts or ends during a rollout.
+   * A key that changes whenever the progress deserves a new line of output. It covers the state,
+   * the untested stages, and the stages on trial during a rollout.
    */
   String milestoneIn(HamstringPipeline pipeline) {
     if (state.equals(RolloutSummary.ROLLING_OUT.id())) {

@@ -39,7 +39,7 @@ final class RolloutWaiter {
   private final boolean allowsUntested;
   private final Map<String, String> printedStates = new HashMap<>();
 
-  /** The passage of time during a wait. */
+  /** The clock of a wait. */
   @FunctionalInterface
   interface Timer {
 
@@ -119,7 +119,10 @@ final class RolloutWaiter {
     return allowsUntested ? progress.allowingUntested() : progress;
   }
 
-  /** Matches by UID, because a recreated pipeline says nothing about the awaited change. */
+  /**
+   * Rereads the pipelines. They are matched by UID, because a recreated pipeline says nothing about
+   * the awaited change.
+   */
   private List<HamstringPipeline> refresh(List<HamstringPipeline> pipelines) {
     var current =
         reader.get().stream()
@@ -142,7 +145,10 @@ final class RolloutWaiter {
     }
   }
 
-  /** A trial does not fail on records that a stage drops as invalid, so the outcome hides them. */
+  /**
+   * Warns about records that a stage drops as invalid. They do not fail a trial, so the outcome
+   * does not show them.
+   */
   private void printRejectedRecords(HamstringPipeline pipeline) {
     var conditions = new StatusConditions(pipeline.getStatus());
     var type = SymptomType.RECORDS_REJECTED.id();

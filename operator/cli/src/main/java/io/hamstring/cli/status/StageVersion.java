@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record StageVersion(String version, RolloutState rollout) {
 
-  /** Empty if the stage has no version, or the user may not read its ConfigMap. */
+  /** Reads the version; empty if the stage has none, or its rollout ConfigMap cannot be read. */
   static Optional<StageVersion> read(KubernetesClient client, Deployment deployment) {
     var namespace = deployment.getMetadata().getNamespace();
     var name = deployment.getMetadata().getName();

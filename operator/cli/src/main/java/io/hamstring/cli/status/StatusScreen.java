@@ -25,7 +25,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Describes the status of a pipeline for people. Any release may have written that status. */
+/**
+ * Formats a pipeline's status for the terminal. The status may have been written by any operator
+ * release.
+ */
 record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deployed, Instant now) {
 
   private static final String UNKNOWN = "?";
@@ -33,7 +36,10 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
 
   private static final Pattern OTHER_STAGES = Pattern.compile("; (?=and \\d+ other stage)");
 
-  /** The conditions that summarize the others. Any other one is a problem while it is true. */
+  /**
+   * The conditions that summarize the others. Every other condition indicates a problem while it is
+   * true.
+   */
   private static final Set<String> SUMMARIES =
       Set.of("Ready", "Healthy", "Progressing", "Stalled", "SpecValid");
 
@@ -171,7 +177,10 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     return rows.size() == 1 ? List.of() : table(rows);
   }
 
-  /** The first release wrote the numbers only as texts. */
+  /**
+   * The ready and desired worker counts, falling back to the text fields, which are all that the
+   * first release wrote.
+   */
   @SuppressWarnings("deprecation")
   private static String workers(StageStatus stage) {
     var active = ratio(stage.readyReplicas, stage.replicas, stage.workers);
@@ -184,7 +193,10 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     return wanted == null ? otherwise : requireNonNullElse(ready, 0) + "/" + wanted;
   }
 
-  /** The active problems, the worst first, and the summaries that say anything else. */
+  /**
+   * The active problems, worst first, followed by the summary conditions whose reason is not
+   * already listed.
+   */
   private List<PipelineCondition> problems() {
     var candidates = new ArrayList<PipelineCondition>();
     condition("SpecValid").filter(valid -> is("SpecValid", "False")).ifPresent(candidates::add);
@@ -207,7 +219,10 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     return problems;
   }
 
-  /** A condition has the details of the worst stage. The operator may have listed those of each. */
+  /**
+   * Expands a condition, which describes only the worst stage, into per-stage problems if the
+   * status lists several.
+   */
   private Stream<PipelineCondition> perStage(PipelineCondition condition) {
     var ofStages =
         listOf(status().stages).stream()
@@ -234,8 +249,9 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   }
 
   /**
-   * A condition's time is that of its status, and {@code Ready} and {@code Healthy} keep their
-   * status while one reason follows another. The time of a rollout is in {@code Progressing}.
+   * How long a problem has lasted. {@code lastTransitionTime} changes only with the status, and
+   * {@code Ready} and {@code Healthy} keep their status when the reason changes, so the duration of
+   * a rollout comes from {@code Progressing}.
    */
   private String durationOf(PipelineCondition problem) {
     var age = age(problem.lastTransitionTime);
@@ -255,7 +271,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
         .orElse(state + " for " + age);
   }
 
-  /** The words under which the runbook explains a problem. */
+  /** The name under which the runbook lists a problem. */
   private static String title(PipelineCondition problem) {
     var reason = requireNonNullElse(problem.reason, problem.type);
     return SUMMARIES.contains(problem.type) || reason.equals(problem.type)
@@ -317,7 +333,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
             replay.message == null ? "" : "; " + replay.message);
   }
 
-  /** What users should know, although it is no problem. */
+  /** Information for the user that does not indicate a problem. */
   private List<String> notes() {
     var notes = new ArrayList<String>();
     for (var condition : listOf(status().conditions)) {

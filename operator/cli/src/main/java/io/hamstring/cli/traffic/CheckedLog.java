@@ -17,6 +17,8 @@ import java.util.List;
 public record CheckedLog(long lines, List<String> notes, boolean isDnsLog) {
 
   /**
+   * Reads and checks a log file.
+   *
    * @param collectors the {@code config} of each collector; one of them must accept a line
    * @throws IOException if the file is invalid; the message contains its path and the remedy
    */

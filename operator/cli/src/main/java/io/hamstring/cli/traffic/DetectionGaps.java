@@ -12,12 +12,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Counts the accepted lines of a log that the detectors cannot judge in full. Not thread-safe. */
+/** Counts the accepted lines of a log that the detectors cannot fully evaluate. Not thread-safe. */
 final class DetectionGaps {
 
   private static final int NOTICEABLE_PERCENT = 1;
 
-  /** Fewer lines may lack a response by chance. */
+  /**
+   * The minimum number of lines for a note on missing responses or fields, because a shorter log
+   * may lack them by chance.
+   */
   private static final int MIN_LINES = 10;
 
   private final Map<String, Unknown> unknownByField = new TreeMap<>();
@@ -43,7 +46,7 @@ final class DetectionGaps {
     }
   }
 
-  /** Whether a part of the lines is worth a note. */
+  /** Whether {@code part} is a large enough share of {@code lines} to be reported. */
   static boolean isNoticeable(long part, long lines) {
     return part > 0 && 100 * part >= NOTICEABLE_PERCENT * lines;
   }
@@ -71,7 +74,7 @@ final class DetectionGaps {
                 (known, next) -> new Unknown(known.count + 1, known.firstLine, known.first)));
   }
 
-  /** What cannot be found, and what to do. */
+  /** Notes on what cannot be detected in this log, each with a remedy. */
   List<String> notes() {
     var notes = new ArrayList<String>();
     for (var unknown : unknownByField.values()) {

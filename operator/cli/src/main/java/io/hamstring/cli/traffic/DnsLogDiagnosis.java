@@ -18,27 +18,34 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the lines of a file as the pipeline's collectors will. If none is accepted, the line that
- * came closest shows the cause. Of a long log, it checks a sample. Not thread-safe.
+ * Parses the lines of a file as the pipeline's collectors will. If no line is accepted, the cause
+ * is taken from the line that was closest to valid. Long logs are sampled. Not thread-safe.
  */
 final class DnsLogDiagnosis {
 
   private static final int EXCERPT_LENGTH = 100;
   private static final int MIN_CSV_COLUMNS = 5;
 
-  // After so many lines, it checks only some. The step is a prime, because logs alternate between
-  // kinds of lines.
+  // After this many lines, and once a line was accepted, only every {@link #STEP}th line is
+  // checked. The step is a prime, because logs alternate between kinds of lines.
   private static final int ALWAYS_CHECKED = 20_000;
   private static final int STEP = 101;
 
-  // It gives up after so much without a valid line.
+  // The file is rejected after this many lines, or {@link #MAX_REFUSED_BYTES}, without a valid
+  // line.
   private static final long MAX_REFUSED_LINES = 100_000;
   private static final long MAX_REFUSED_BYTES = 16 << 20;
 
-  /** A known program can write many other events before its first DNS response. */
+  /**
+   * Multiplies both limits for a recognized log format, which can contain many other events before
+   * the first DNS response.
+   */
   private static final int FACTOR_OF_KNOWN_PROGRAM = 20;
 
-  /** Zeek's time in seconds as the first column, or its id of a connection as any column. */
+  /**
+   * Matches Zeek's timestamp in seconds as the first column, or its connection UID as a later
+   * column.
+   */
   private static final Pattern ZEEK_COLUMN =
       Pattern.compile("^\\d+[.,]\\d+[\t;,]|[\t;,]C[0-9A-Za-z]{14,18}[\t;,]");
 
@@ -56,7 +63,10 @@ final class DnsLogDiagnosis {
           + " supported. For other JSON, map the fields with config.fields on the logserver and"
           + " collector";
 
-  /** By the name of the program in the reason why a line is ignored. */
+  /**
+   * Remedies for a log without DNS responses, keyed by a substring of the reason why a line was
+   * ignored.
+   */
   private static final Map<String, String> WITHOUT_RESPONSES =
       Map.of(
           "DNS event of Suricata", "enable dns in the eve-log section of suricata.yaml",
@@ -107,7 +117,7 @@ final class DnsLogDiagnosis {
 
   private record Refusal(Progress progress, String problem) {}
 
-  /** Collectors with invalid settings do not count, because their workers report the problems. */
+  /** Ignores collectors with invalid settings, because their workers report those problems. */
   DnsLogDiagnosis(List<JsonNode> configs) {
     for (var config : configs) {
       var problems = new ArrayList<String>();
@@ -159,11 +169,12 @@ final class DnsLogDiagnosis {
 
   private LogLine read(Collector collector, byte[] bytes) {
     var line = collector.reader.read(bytes, now);
-    // A sample lacks the query of a reply.
+    // Pair dnsmasq replies with their queries only until sampling starts, because a sample lacks
+    // the matching queries.
     return lines <= ALWAYS_CHECKED ? collector.exchanges.complete(line, lines) : line;
   }
 
-  /** Whether the rest of the file need not be read to refuse it. */
+  /** Whether the file can be rejected without reading the rest. */
   boolean isHopeless() {
     if (wholeFileProblem != null || accepted != null || closest == null) {
       return wholeFileProblem != null;
@@ -172,7 +183,7 @@ final class DnsLogDiagnosis {
     return lines >= factor * MAX_REFUSED_LINES || bytesSoFar >= factor * MAX_REFUSED_BYTES;
   }
 
-  /** Why the file is of no use, and what to do; it follows the path in a message. */
+  /** Why the file is unusable, with a remedy. In a message, the text follows the file's path. */
   Optional<String> problem() {
     return Optional.ofNullable(wholeFileProblem)
         .or(
@@ -189,7 +200,7 @@ final class DnsLogDiagnosis {
   /** What the user should know about a file that is accepted. */
   List<String> notes() {
     var notes = new ArrayList<String>();
-    // A single line is often a title.
+    // A single rejected line is often just a header.
     if (rejected.count > 1 && DetectionGaps.isNoticeable(rejected.count, checked)) {
       notes.add(
           "%d of %d checked lines will be rejected, such as %s"
@@ -207,7 +218,10 @@ final class DnsLogDiagnosis {
     return notes;
   }
 
-  /** In such files, single lines may be valid by chance. */
+  /**
+   * The problem of a file whose first line shows an unsupported layout, or null. Individual lines
+   * of such a file can be valid by chance.
+   */
   private static String ofFirstLine(String text) {
     if (JSON_ARRAY.matcher(text).matches()) {
       return "is a JSON array; write one object per line, for example with jq -c '.[]'";
@@ -225,7 +239,7 @@ final class DnsLogDiagnosis {
 
   private static Refusal ofFields(long number, LogLine line, String text, String rule) {
     if (!line.isQuery()) {
-      // Zeek's other logs have this field too.
+      // The client address field also appears in Zeek's non-DNS logs.
       return text.contains(LogLine.ZEEK_SRC_IP)
           ? new Refusal(Progress.OTHER_RECORD, "has no DNS queries; " + FORMATS)
           : new Refusal(Progress.OTHER_RECORD, unknownFormat(number, text));

@@ -17,6 +17,8 @@ final class GzipInput extends GZIPInputStream {
   private boolean isCut;
 
   /**
+   * Wraps a gzip stream.
+   *
    * @param size the number of bytes in {@code packed}
    */
   GzipInput(CountingInputStream packed, long size, int bufferSize) throws IOException {
@@ -50,7 +52,7 @@ final class GzipInput extends GZIPInputStream {
     }
   }
 
-  /** Whether reading has reached an end that came too early. */
+  /** Whether reading reached a premature end of the data. */
   boolean isCut() {
     return isCut;
   }

@@ -3,7 +3,10 @@ package io.hamstring.cli.traffic;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The program that wrote an accepted line, as far as the advice on missing responses differs. */
+/**
+ * The program that wrote an accepted line. Only programs that need different advice on missing
+ * responses are distinguished.
+ */
 enum LogSource {
   DNSMASQ(
       "query\\[[\\w=-]+] |(?:reply|cached|cached-stale) \\S.* is ",

@@ -27,7 +27,10 @@ record TextFileInput(InputStream bytes, Optional<GzipInput> gzip) {
   private static final String GZIP = "1f8b";
   private static final String UTF_8_MARK = "efbbbf";
 
-  /** Enough for the mark of a tar archive. */
+  /**
+   * How many bytes are read to detect the file type; enough to include the magic number of a tar
+   * archive.
+   */
   private static final int START_BYTES = 262;
 
   private static final List<OtherFile> OTHER_FILES =
@@ -66,6 +69,8 @@ record TextFileInput(InputStream bytes, Optional<GzipInput> gzip) {
   }
 
   /**
+   * Opens the file.
+   *
    * @throws IOException if the file cannot be read; the message contains its path and the remedy
    */
   static TextFileInput open(Path path) throws IOException {
@@ -93,7 +98,7 @@ record TextFileInput(InputStream bytes, Optional<GzipInput> gzip) {
     }
   }
 
-  /** Whether the end that was reached is not the real one. */
+  /** Whether reading reached a premature end of the gzip data. */
   boolean isCut() {
     return gzip.filter(GzipInput::isCut).isPresent();
   }

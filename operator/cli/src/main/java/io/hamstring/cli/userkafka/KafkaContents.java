@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What a Kafka cluster has of the topics and groups of a pipeline.
+ * A snapshot of a pipeline's topics and consumer groups in a Kafka cluster.
  *
  * @param firstOffsets the first offset of each existing partition
  * @param ends the end of each existing partition

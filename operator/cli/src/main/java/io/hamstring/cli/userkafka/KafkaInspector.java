@@ -29,7 +29,10 @@ final class KafkaInspector implements AutoCloseable {
 
   private static final String TIMEOUT_MILLIS = "15000";
 
-  /** Kafka's own topics, each with the setting for its replicas. Their default needs 3 brokers. */
+  /**
+   * Kafka's internal topics and the broker settings for their replication factors, whose defaults
+   * require 3 brokers.
+   */
   private static final Map<String, String> INTERNAL_TOPICS =
       Map.of(
           "__consumer_offsets", "offsets.topic.replication.factor",

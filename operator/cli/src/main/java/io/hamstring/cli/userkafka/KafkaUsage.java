@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Says which groups and topics of the user's Kafka a run would use, and what speaks against it.
+ * Describes which groups and topics of the user's Kafka a run would use, and any objections to the
+ * run.
  *
- * @param fedTopics the topics to which the run adds the records of files
- * @param confirmedGroups the groups that the run may use although others do
+ * @param fedTopics the topics to which the run writes the records of input files
+ * @param confirmedGroups the groups that the run is allowed to use even if others use them
  */
 record KafkaUsage(
     Pipeline pipeline,
@@ -157,7 +158,10 @@ record KafkaUsage(
     return stage.type() == StageType.SQL && !group(stage).offsets().isEmpty();
   }
 
-  /** A new group has written nothing, so the records in its outputs are somebody else's. */
+  /**
+   * Warnings for output topics that already contain records although the stage's group is new, so
+   * another application must have written them.
+   */
   private List<String> usedOutputs(PipelineStage stage) {
     if (!group(stage).offsets().isEmpty()) {
       return List.of();
@@ -206,7 +210,10 @@ record KafkaUsage(
     return refusals.stream().map(PrintableText::of).toList();
   }
 
-  /** The names of topics between stages do not contain that of their pipeline. */
+  /**
+   * Refusals for intermediate topics that contain records but have no offsets in the stage's group.
+   * Their names do not include the pipeline name, so the records may belong to another pipeline.
+   */
   private List<String> oldRecordsBetweenStages(PipelineStage stage) {
     var known = group(stage).offsets().keySet().stream().map(TopicPartition::topic).toList();
     return stage.inputTopics().stream()

@@ -7,7 +7,7 @@ import java.util.List;
  * The reasons against a run on the user's Kafka.
  *
  * @param refusals why the run must not start
- * @param warnings where it may add its results to those of another pipeline
+ * @param warnings the topics in which the run's results may mix with those of another pipeline
  * @param groupsToConfirm the unconfirmed groups of the stages that may disturb another pipeline
  */
 public record Objections(

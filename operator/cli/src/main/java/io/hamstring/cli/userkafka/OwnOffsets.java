@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Remembers on this machine where a run has left each group. Kafka cannot tell: the same pipeline
- * on a Kubernetes cluster commits the same kind of offsets to the same groups.
+ * Stores on this machine the offsets at which a run left each group. Kafka cannot show who
+ * committed them, because the same pipeline on Kubernetes commits the same kind of offsets to the
+ * same groups.
  */
 record OwnOffsets(Path folder, String clusterId) {
 
@@ -29,7 +30,7 @@ record OwnOffsets(Path folder, String clusterId) {
     }
   }
 
-  /** The name of a group can contain any character. */
+  /** The file for a group. Its name is a hash, because a group ID can contain any character. */
   private Path file(String group) {
     return folder.resolve(
         UUID.nameUUIDFromBytes((clusterId + " " + group).getBytes(UTF_8)) + ".txt");

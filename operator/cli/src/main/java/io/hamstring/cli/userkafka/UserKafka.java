@@ -18,10 +18,16 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
-/** The user's Kafka cluster, and what it had of the pipeline's topics and groups before the run. */
+/**
+ * The user's Kafka cluster, with a snapshot of the pipeline's topics and groups from before the
+ * run.
+ */
 public final class UserKafka implements AutoCloseable {
 
-  /** The operator needs a moment to remove a worker that was killed shortly before the end. */
+  /**
+   * How long to wait for the run's workers to leave their groups. The operator needs a moment to
+   * remove a worker that was killed shortly before the end.
+   */
   private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration LEAVE_INTERVAL = Duration.ofMillis(200);
@@ -63,12 +69,12 @@ public final class UserKafka implements AutoCloseable {
     return new KafkaConnection(pipeline.kafka().bootstrapServers(), security);
   }
 
-  /** The connection for offsets and results, which the operator's user may read. */
+  /** The connection with the operator's credentials, used to read offsets and results. */
   public KafkaConnection asOperator() {
     return asOperator;
   }
 
-  /** The connection for input and state. */
+  /** The connection with the workers' credentials, used for input and state. */
   public KafkaConnection asWorker() {
     return asWorker;
   }
@@ -95,7 +101,10 @@ public final class UserKafka implements AutoCloseable {
     return usage.objections();
   }
 
-  /** Where the run begins. Call it when the workers are ready, and before records are fed. */
+  /**
+   * The offsets at which the run begins. Call it when the workers are ready, and before input is
+   * written.
+   */
   public RunStart start() throws IOException, InterruptedException {
     var positions = new HashMap<String, Map<TopicPartition, Long>>();
     for (var stage : pipeline.stages()) {
@@ -111,7 +120,10 @@ public final class UserKafka implements AutoCloseable {
     return new RunStart(before.ends(), positions);
   }
 
-  /** Lets the next run continue without a confirmation. Call it when all workers have stopped. */
+  /**
+   * Stores the groups' offsets, so that the next run can continue without confirmation. Call it
+   * when all workers have stopped.
+   */
   public void rememberOffsets() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + LEAVE_TIMEOUT.toNanos();
     for (var name : groups()) {
@@ -121,7 +133,7 @@ public final class UserKafka implements AutoCloseable {
         Thread.sleep(LEAVE_INTERVAL.toMillis());
         group = inspector.group(name);
       }
-      // With other members, the offsets are theirs too.
+      // If other members remain, the offsets are not this run's alone.
       if (group.members().isEmpty()) {
         ownOffsets.remember(name, group.offsets());
       }

@@ -46,7 +46,10 @@ public record ConfigObject(Kind kind, YamlDocument document) {
     return new Source(kind, document.content().at("/metadata/name").asText());
   }
 
-  /** Whether a pipeline of this namespace can use it. Without a namespace, it is the pipeline's. */
+  /**
+   * Whether a pipeline in this namespace can use the object. An object without a namespace belongs
+   * to the pipeline's namespace.
+   */
   public boolean isIn(String namespace) {
     var own = document.content().at("/metadata/namespace").asText();
     return own.isEmpty() || own.equals(namespace);
@@ -118,7 +121,7 @@ public record ConfigObject(Kind kind, YamlDocument document) {
     return problems;
   }
 
-  /** Kubernetes ignores line breaks, and requires the padding. */
+  /** Decodes Base64 as Kubernetes does: line breaks are ignored, and padding is required. */
   private static Optional<byte[]> decoded(JsonNode value) {
     var text = value.asText("").replaceAll("[\r\n]", "");
     try {

@@ -44,7 +44,7 @@ final class ContainerResources {
 
   private ContainerResources() {}
 
-  /** Checks only what a valid spec sets, because the operator's defaults give way to that. */
+  /** Checks only the values set in the spec, because the operator's defaults yield to them. */
   static List<SpecProblem> warnings(JsonNode validSpec) {
     var spec = new Field("spec", validSpec);
     var common = spec.child("template");
@@ -56,7 +56,10 @@ final class ContainerResources {
         .toList();
   }
 
-  /** For each container of a stage, the places that may have its resources. The last one wins. */
+  /**
+   * For each container of a stage, the spec fields that can set its resources. Later fields take
+   * precedence.
+   */
   private static Stream<List<Field>> containersOf(Field common, Field stage) {
     var templates = List.of(common, stage.child("template"));
     var byName = new TreeMap<String, List<Field>>();

@@ -40,13 +40,18 @@ public final class PipelineChecker {
   private final ResourceValidator crd;
   private final UnaryOperator<SpecResolution> policy;
 
-  /** Which pipeline uses a consumer group, topic or Deployment that only one may use. */
+  /**
+   * The owning pipeline of each consumer group, topic or Deployment that pipelines must not share.
+   */
   private final Map<String, String> owners = new HashMap<>();
 
   /** What is wrong with a pipeline. Each text begins with the file and the line. */
   public record Findings(List<String> problems, List<String> warnings) {}
 
-  /** The policy applies the limits of the operator's chart, as far as they are known. */
+  /**
+   * Creates a checker whose {@code policy} applies the restrictions from the operator's Helm
+   * values, if known.
+   */
   public PipelineChecker(UnaryOperator<SpecResolution> policy) throws IOException {
     try (var definition = openCrd()) {
       crd = new ResourceValidator(definition);
@@ -69,7 +74,8 @@ public final class PipelineChecker {
   public Findings check(String file, YamlDocument document, List<ConfigObject> objects) {
     var problems = crd.problems((ObjectNode) document.content());
     var warnings = List.<SpecProblem>of();
-    // The CRD's rules for the whole spec name no field, but the operator's checks do.
+    // Also run the operator's checks if only the CRD's spec-level rules failed, because those rules
+    // do not identify a field.
     if (problems.stream().allMatch(problem -> problem.field().equals(SpecField.at("spec")))
         && document.content().path("spec").isObject()) {
       var resolution = resolve(document.content());
@@ -105,7 +111,10 @@ public final class PipelineChecker {
     return policy.apply(SpecResolver.resolve(JSON.convertValue(resource, HamstringPipeline.class)));
   }
 
-  /** Finds the name of another stage among a stage's input topics, unless a stage writes it. */
+  /**
+   * Warns about an input topic that has the name of another stage, unless some stage writes that
+   * topic.
+   */
   private static List<SpecProblem> stagesNamedAsTopics(JsonNode stages) {
     var names = new HashSet<String>();
     stages.forEach(stage -> names.add(stage.path("name").asText()));
@@ -113,7 +122,7 @@ public final class PipelineChecker {
       stage.at("/outputs/topics").forEach(topic -> names.remove(topic.asText()));
       names.remove(stage.at("/onPoison/deadLetterTopic").asText());
     }
-    // A stage that reads a topic of its own name shows that the topic is meant.
+    // If a stage reads a topic with its own name, that name really is a topic.
     stages
         .valueStream()
         .filter(
@@ -135,7 +144,10 @@ public final class PipelineChecker {
     return warnings;
   }
 
-  /** Objects that are not in the file may exist in the cluster. */
+  /**
+   * Checks references to the Secrets and ConfigMaps in the file. Other references are not checked,
+   * because those objects may exist in the cluster.
+   */
   private static List<SpecProblem> referenceProblems(
       SpecResolution resolution, List<ConfigObject> objects) {
     var contents = new HashMap<Source, SecretContent>();

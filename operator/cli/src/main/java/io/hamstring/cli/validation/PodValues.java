@@ -14,7 +14,10 @@ final class PodValues {
       Pattern.compile("\\.(?:(?:limits|requests)\\.(?:memory|ephemeral-storage)|sizeLimit)$");
   private static final Pattern VARIABLE = Pattern.compile("\\.env\\[\\d+]\\.value$");
 
-  /** With more digits, a tool has probably written a real size in this unit. */
+  /**
+   * A size with the {@code m} suffix and at most six integer digits. A longer number is probably a
+   * real size that a tool wrote in thousandths of a byte.
+   */
   private static final Pattern THOUSANDTHS = Pattern.compile("\\d{1,6}(?:\\.\\d+)?m");
 
   private record Field(String path, JsonNode value) {}
@@ -37,7 +40,10 @@ final class PodValues {
         .toList();
   }
 
-  /** Variables that the operator turns into text, after YAML has read 1.10 as 1.1 or 010 as 8. */
+  /**
+   * Warns about unquoted environment values, which the operator converts to text only after YAML
+   * has parsed 1.10 as 1.1 or 010 as 8.
+   */
   static List<SpecProblem> warnings(JsonNode spec) {
     return fields(spec, "spec")
         .filter(
@@ -59,7 +65,7 @@ final class PodValues {
           .boxed()
           .flatMap(index -> fields(node.get(index), path + "[" + index + "]"));
     }
-    // Kubernetes does not read a stage's own settings.
+    // Skip a stage's config, which Kubernetes does not interpret.
     return node.isObject() && !path.endsWith(".config")
         ? node.propertyStream()
             .flatMap(entry -> fields(entry.getValue(), path + "." + entry.getKey()))

@@ -96,7 +96,10 @@ public final class ValidateCommand implements Callable<Integer> {
     return failed ? INVALID : ExitCode.OK;
   }
 
-  /** Reports the others. Those of a file without a pipeline have nothing to do with us. */
+  /**
+   * Returns the valid Secrets and ConfigMaps, and reports the invalid ones. A file without a
+   * pipeline is ignored.
+   */
   private List<ConfigObject> validConfigObjects(String file, List<YamlDocument> documents) {
     var valid = new ArrayList<ConfigObject>();
     if (documents.stream().anyMatch(document -> isMeantAsPipeline(document.content()))) {
@@ -139,7 +142,10 @@ public final class ValidateCommand implements Callable<Integer> {
     }
   }
 
-  /** A mistake in the kind must not hide a pipeline among valid ones. */
+  /**
+   * Also matches by API group, so that a pipeline with a misspelled kind is reported rather than
+   * skipped.
+   */
   private static boolean isMeantAsPipeline(JsonNode object) {
     return object.path("apiVersion").asText().startsWith("hamstring.io/")
         || PipelineChecker.KIND.equalsIgnoreCase(object.path("kind").asText());
@@ -169,7 +175,7 @@ public final class ValidateCommand implements Callable<Integer> {
     return "-".equals(file) ? "standard input" : file;
   }
 
-  /** Without values, nothing is known of what the operator may do. */
+  /** The operator's restrictions from {@code --values}; none if that option is absent. */
   private UnaryOperator<SpecResolution> policy() {
     if (values == null) {
       return UnaryOperator.identity();

@@ -2,7 +2,10 @@ package io.hamstring.cli.view;
 
 import java.util.Map;
 
-/** Rewrites the operator's messages where the remedy on a cluster is not that of a local run. */
+/**
+ * Replaces remedies in the operator's messages that apply to a cluster with their equivalents for a
+ * local run.
+ */
 public final class LocalRemedies {
 
   private static final Map<String, String> REPLACEMENTS =

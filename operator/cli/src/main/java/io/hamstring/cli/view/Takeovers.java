@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
 
-/** Says who has taken over the partitions of killed workers. Not thread-safe. */
+/** Reports which workers have taken over the partitions of killed workers. Not thread-safe. */
 public final class Takeovers {
 
   private final RunPage page;
@@ -23,7 +23,7 @@ public final class Takeovers {
   /** Remembers the partitions of a pod that was just killed. */
   public void killed(String stage, String pod) {
     var owned = page.owners(stage);
-    // After a restart, a worker's name is that of its pod with the number of the start.
+    // After a restart, a worker's name is its pod name followed by a start number.
     owned.values().removeIf(worker -> !worker.equals(pod) && !worker.startsWith(pod + " "));
     if (!owned.isEmpty()) {
       pending.add(new Kill(stage, pod, owned));

@@ -17,7 +17,10 @@ public final class Terminal {
     return Optional.ofNullable(System.console()).filter(Terminal::isTerminal).map(Terminal::new);
   }
 
-  /** Java 22 to 24 also have a console for redirected streams. */
+  /**
+   * Whether the console is a real terminal. Java 22 to 24 also provide a console for redirected
+   * streams.
+   */
   private static boolean isTerminal(Console console) {
     try {
       return (boolean) Console.class.getMethod("isTerminal").invoke(console);

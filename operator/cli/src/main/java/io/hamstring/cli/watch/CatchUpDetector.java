@@ -26,7 +26,10 @@ public final class CatchUpDetector {
     this.inputTopics = inputTopics;
   }
 
-  /** Evaluates another snapshot, whose ends were read after its committed offsets. */
+  /**
+   * Evaluates the next snapshot, and returns whether the pipeline has caught up. The snapshot's end
+   * offsets must have been read after its committed offsets.
+   */
   public boolean update(PipelineProgressSnapshot snapshot) {
     var ends = ends(snapshot, stages.stream().flatMap(stage -> stage.inputs().stream()).toList());
     if (target == null) {

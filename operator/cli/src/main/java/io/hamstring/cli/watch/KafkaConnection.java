@@ -16,7 +16,7 @@ public record KafkaConnection(String bootstrapServers, Map<String, String> secur
     return new KafkaConnection(bootstrapServers, Map.of());
   }
 
-  /** All settings of a client that has these settings of its own. */
+  /** The complete client configuration: the given settings merged with this connection's. */
   public Map<String, Object> clientSettings(Map<String, String> own) {
     var settings = new HashMap<String, Object>(security);
     if (!ConnectTimeouts.includeLogin(security)) {

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Copies the records that are committed during a run to a file each. Not thread-safe. */
+/** Copies the records that are committed during a run to one file per topic. Not thread-safe. */
 public final class OutputFiles implements AutoCloseable {
 
   private final Map<String, Writer> files = new HashMap<>();
   private final CommittedReader reader;
   private final RegistryRecords registry;
 
-  /** Replaces the files of these topics in the folder. */
+  /** Creates or overwrites the file of each topic in the directory. */
   public OutputFiles(
       KafkaConnection kafka,
       Set<String> topics,

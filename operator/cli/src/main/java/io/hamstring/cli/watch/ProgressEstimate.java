@@ -14,10 +14,13 @@ import java.util.Optional;
  */
 public record ProgressEstimate(double share) {
 
-  /** Before this time, the rate is mostly that of starting workers. */
+  /** No estimate is shown before this time, because worker startup dominates the rate. */
   private static final Duration MIN_ELAPSED = Duration.ofMinutes(1);
 
-  /** Below this share, most of the work so far may be in records that are still between stages. */
+  /**
+   * No remaining time is shown below this share, because most of the work so far may be in records
+   * that are still between stages.
+   */
   private static final double MIN_SHARE_FOR_TIME = 0.25;
 
   /** Estimates the progress when the share {@code fed} of the input is in Kafka. */

@@ -17,8 +17,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Lets the user give and see JSON where a pipeline uses a schema registry. It only reads from that
- * registry. Thread-safe.
+ * Converts between JSON and the schema registry's wire format, for the input and output of a local
+ * run. It never writes to the registry. Thread-safe.
  */
 public final class RegistryRecords implements AutoCloseable {
 
@@ -47,10 +47,11 @@ public final class RegistryRecords implements AutoCloseable {
   }
 
   /**
-   * Encodes input with the latest schemas of its topic's subjects. What is encoded already, such as
-   * a dead letter, stays as it is.
+   * Encodes input with the latest schemas of its topic's subjects. Data that is already encoded,
+   * such as a dead letter, is unchanged.
    *
-   * @throws UncheckedIOException if the record does not fit, or a schema cannot be had
+   * @throws UncheckedIOException if the record does not match its schema, or a schema cannot be
+   *     fetched
    */
   public ProducerRecord<byte[], byte[]> encode(ProducerRecord<byte[], byte[]> record) {
     var topic = record.topic();
