@@ -70,7 +70,7 @@ record LookupTableRules(StageEvidence evidence) {
             .alert(
                 REASONS.get(first.cause()),
                 pods.size(),
-                "stage %s is waiting in %s: %s",
+                "stage %s: %s reports: %s",
                 StageEvidence.listed(pods),
                 first.detail())
             .stoppingStage(workersAtWork().isEmpty()));

@@ -280,7 +280,7 @@ final class SilenceCauses {
       return "A transaction blocks %s; see the BlockedByTransaction condition".formatted(partition);
     }
     if (WaitKind.of(wait) == WaitKind.LOOKUP_TABLE) {
-      return "%s is waiting: %s".formatted(partition, wait.detail());
+      return "%s is blocked: %s".formatted(partition, wait.detail());
     }
     if (WaitKind.of(wait) == WaitKind.LEADER) {
       return wait.detail() == null
