@@ -120,6 +120,14 @@ class AlertRulesTest {
   }
 
   @Test
+  void nearlyFullMemoryYieldsToATableThatIsTooLarge() throws Exception {
+    series.put("hamstring_stage_state_nearly_full{" + PIPELINE + ",stage='a'}", "################");
+    problem("a", "ProcessorUnavailable/LookupTableTooLarge", "################");
+
+    expect(Map.of("ProcessorUnavailable", "..##############"));
+  }
+
+  @Test
   void aDisabledCauseHidesNothing() throws Exception {
     disabled = "HamstringPartitionBlocked";
     problem("a", BLOCKED, "######..........");

@@ -43,6 +43,9 @@ class MonitoringTest {
   private static final Set<String> ONLY_WITH_PROBLEMS =
       Set.of("hamstring_pipeline_problem", "hamstring_pipeline_unjudged");
 
+  /** The pipeline has no lookup table; StateUsageStatusTest and LookupWorkerTest check these. */
+  private static final String OF_TABLES = "_lookup_";
+
   @TempDir static Path folder;
   private static ExportedMetrics exportedMetrics;
   private static String rendered;
@@ -181,7 +184,7 @@ class MonitoringTest {
 
     // A timer has no metric of its own name, but one with the suffix "_count".
     assertThat(documented)
-        .filteredOn(name -> !ONLY_WITH_PROBLEMS.contains(name))
+        .filteredOn(name -> !ONLY_WITH_PROBLEMS.contains(name) && !name.contains(OF_TABLES))
         .allSatisfy(
             name -> assertThat(exportedMetrics.names()).containsAnyOf(name, name + "_count"));
     assertThat(exportedMetrics.names())
