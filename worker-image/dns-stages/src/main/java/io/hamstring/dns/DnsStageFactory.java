@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /** Creates the processor of one DNS stage, and collects all problems of its settings. */
 final class DnsStageFactory {
 
-  /** These stages read the same format, so a pipeline can leave out some of them. */
+  /** These stage types read the same batch format, so a pipeline can omit some of them. */
   private static final StageType[] BATCH_READERS = {PREFILTER, INSPECTOR, DETECTOR, CUSTOM};
 
   // HAMSTRING's names for the detectors of generated names and of DNS tunnels.
@@ -59,7 +59,9 @@ final class DnsStageFactory {
     this.config = ConfigSection.at("config", stage.config(), problems);
   }
 
-  /** Checks the settings, and returns what loads the models and creates the processor. */
+  /**
+   * Validates the settings, and returns a function that loads the models and creates the processor.
+   */
   Function<StageEnvironment, StageProcessor<?>> checked() {
     var creation = builtIn();
     config.rejectUnknownKeys();

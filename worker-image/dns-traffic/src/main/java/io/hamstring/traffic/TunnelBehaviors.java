@@ -30,7 +30,7 @@ public final class TunnelBehaviors {
   private static final List<String> ADDRESS = List.of("A");
   private static final List<String> DNSCAT_TYPES = List.of("TXT", "CNAME", "MX");
 
-  /** The characters of a dnscat2 message without data: nine bytes in hexadecimal. */
+  /** The length of a dnscat2 message without data: nine bytes in hexadecimal. */
   private static final int DNSCAT_HEADER = 18;
 
   private final String domain;
@@ -107,7 +107,10 @@ public final class TunnelBehaviors {
                 names.apply(random), any(types, random), "NOERROR", text(BASE64, answer, random)));
   }
 
-  /** The letter p, then the user, the acknowledgement and a counter in Base32. */
+  /**
+   * Generates iodine pings: the letter p, followed by the user ID, an acknowledgement and a counter
+   * in Base32.
+   */
   private Function<Random, String> iodinePing() {
     var counter = new AtomicInteger(firstNumber);
     return random -> {
@@ -120,7 +123,10 @@ public final class TunnelBehaviors {
     };
   }
 
-  /** A random packet id, the type, the session, two sequence numbers and up to so many bytes. */
+  /**
+   * Generates dnscat2 messages: a random packet ID, the type, the session, two sequence numbers and
+   * up to {@code bytes} bytes of data.
+   */
   private Function<Random, String> dnscat(int bytes) {
     return random ->
         MalwareBehaviors.inLabels(

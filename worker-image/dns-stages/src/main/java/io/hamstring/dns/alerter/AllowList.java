@@ -54,7 +54,10 @@ record AllowList(List<Subnet> clients, DomainSet domains) {
       }
     }
 
-    /** The length in {@code ::ffff:10.0.0.0/104} includes the bits before the IPv4 address. */
+    /**
+     * The prefix length of a subnet. For an IPv4-mapped address such as {@code
+     * ::ffff:10.0.0.0/104}, the 96 bits before the IPv4 address are subtracted.
+     */
     private static int prefix(String text, int slash, IpAddress address) {
       int length = Integer.parseInt(text.substring(slash + 1));
       return address.isV4() && text.contains(":") && length >= 0
@@ -74,8 +77,8 @@ record AllowList(List<Subnet> clients, DomainSet domains) {
   }
 
   /**
-   * The finding without the allowed domains; empty if most of its names are allowed, because the
-   * others alone are not suspicious.
+   * The finding without its allowed domains. Empty if its client is allowed, or if most of its
+   * names are, because the remaining names alone are not suspicious.
    */
   Optional<Finding> withoutAllowed(Finding finding) {
     if (clients.isEmpty() && domains.isEmpty()) {

@@ -38,7 +38,10 @@ record AllowListFilter(AllowList allowList, AlertForwardingProcessor forwarder)
     }
   }
 
-  /** The alerts of other programs have no finding, so only their client counts. */
+  /**
+   * Whether the allow-list covers an alert. Alerts from other programs contain no finding, so only
+   * their client is checked.
+   */
   private boolean isAllowed(JsonNode alert) {
     return Finding.of(alert)
         .map(finding -> allowList.withoutAllowed(finding).isEmpty())

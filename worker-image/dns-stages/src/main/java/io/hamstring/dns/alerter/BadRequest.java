@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What the body of a response with the status 400 says about its cause. Receivers use this status
- * both for a bad alert and for problems of their own.
+ * The cause of an HTTP 400 response, derived from its body. Receivers use this status both for an
+ * invalid alert and for their own problems.
  *
  * @param remedy empty if the alert is at fault
  */
@@ -25,17 +25,23 @@ record BadRequest(Fault fault, String remedy) {
   /** Splunk's codes for a malformed event. Its other codes concern token, index or channel. */
   private static final Set<Integer> SPLUNK_EVENT_ERRORS = Set.of(5, 6, 12, 13, 15);
 
-  /** The type of the first cause. A pattern finds it also in a body whose end was cut. */
+  /**
+   * Matches the type of Elasticsearch's first root cause. Unlike a JSON parser, a pattern also
+   * works on a truncated body.
+   */
   private static final Pattern ELASTIC_TYPE =
       Pattern.compile("\"root_cause\"\\s*:\\s*\\[\\s*\\{\\s*\"type\"\\s*:\\s*\"(\\w+)\"");
 
   private static final Set<String> ELASTIC_PARSE_ERRORS =
       Set.of("document_parsing_exception", "mapper_parsing_exception");
 
-  /** Other parse errors concern the index, such as its limit of fields or a missing timestamp. */
+  /**
+   * Identifies a parse error caused by a value in the alert. Other parse errors concern the index,
+   * such as its field limit or a missing timestamp.
+   */
   private static final String ELASTIC_BAD_VALUE = "failed to parse field [";
 
-  /** Who must change so that the request succeeds. */
+  /** Which side must change for the request to succeed. */
   enum Fault {
     ALERT,
     RECEIVER,

@@ -19,7 +19,10 @@ final class ChatMessage {
   /** Slack advises against longer messages. */
   private static final int MAX_LENGTH = 4_000;
 
-  /** Browsers also accept the dots of East Asian scripts. The dot of a number makes no link. */
+  /**
+   * Matches a dot that could turn a name into a link, including the East Asian dots that browsers
+   * accept. A dot between digits is excluded.
+   */
   private static final Pattern DOT_IN_NAME =
       Pattern.compile("(?!(?<=\\d)\\.\\d)[.\u3002\uff0e\uff61](?=\\S)");
 
@@ -51,7 +54,9 @@ final class ChatMessage {
         + defanged(details);
   }
 
-  /** Writes {@code evil[.]com} and {@code [@]channel}, and breaks the links of Markdown. */
+  /**
+   * Neutralizes URLs, mentions and Markdown links, as in {@code evil[.]com} and {@code [@]channel}.
+   */
   private static String defanged(String text) {
     return DOT_IN_NAME
         .matcher(PrintableText.of(text))
@@ -67,7 +72,10 @@ final class ChatMessage {
         : text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH)) + "…";
   }
 
-  /** Slack reads {@code <!channel>} and {@code <url|text>} even if formatting is off. */
+  /**
+   * Escapes Slack's control characters, because Slack interprets {@code <!channel>} and {@code
+   * <url|text>} even if formatting is off.
+   */
   private static String escaped(String text) {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * An ongoing alert in the state store, with the totals of all its findings.
  *
- * @param unwritten the latest finding, if the last update does not have it
+ * @param unwritten the latest finding, if no alert update has reported it yet
  * @param retention the quiet period
  */
 record StoredAlert(
@@ -29,25 +29,32 @@ record StoredAlert(
     Duration retention)
     implements StateValue {
 
-  /** An alert lists no more names. */
+  /** The maximum number of names listed in an alert. */
   private static final int MAX_NAMES = 10;
 
-  /** A finding with more text would come near Kafka's limit for a changelog record. */
+  /**
+   * A finding with more characters is written immediately instead of being stored, because it would
+   * approach Kafka's size limit for a changelog record.
+   */
   private static final int MAX_STORED_CHARACTERS = 200_000;
 
   /**
-   * What all findings of an alert have counted.
+   * The totals across all findings of an alert.
    *
-   * @param distinct the number of different hashes
-   * @param largest the highest count of a single finding; earlier detectors send no hashes
-   * @param recent the last hashes, so that each counts once
-   * @param domains of all its tunnels
+   * @param distinct the number of distinct name hashes
+   * @param largest the highest name count of a single finding, needed because detectors of earlier
+   *     releases send no hashes
+   * @param recent the most recent name hashes, kept so that each name is counted once
+   * @param domains the domains of the alert's tunnel findings
    */
   record Totals(int distinct, int largest, List<Integer> recent, List<String> domains) {
 
     static final Totals NONE = new Totals(0, 0, List.of(), List.of());
 
-    /** More than the new and the repeated lines of a collector's default batch. */
+    /**
+     * The number of hashes kept, which exceeds the new plus the repeated lines in a collector's
+     * default batch.
+     */
     private static final int MAX_RECENT = 4_096;
 
     private static final int MAX_DOMAIN = 1_020;
@@ -97,7 +104,10 @@ record StoredAlert(
         OngoingAlert.start(finding, totals.names()), totals, timer, Optional.empty(), quietPeriod);
   }
 
-  /** Earlier releases wrote only the first fields, and ignore the others. */
+  /**
+   * Reads a stored alert. Earlier releases wrote only the leading fields, and ignore the rest when
+   * reading.
+   */
   static StoredAlert read(ValueReader in, Duration quietPeriod) {
     var alert =
         new OngoingAlert(
@@ -170,7 +180,7 @@ record StoredAlert(
     return new StoredAlert(alert, totals, timer.firedAt(time), unwritten, retention);
   }
 
-  /** When the last update is due; never if all is written. */
+  /** The log time at which the pending finding must be written; never if there is none. */
   long deadline() {
     return unwritten.isPresent() ? timer.deadline(retention) : Deadlines.NEVER;
   }

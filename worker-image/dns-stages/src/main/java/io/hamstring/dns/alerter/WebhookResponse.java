@@ -19,14 +19,14 @@ import java.util.Optional;
 /**
  * The response of a webhook, and what it means.
  *
- * @param body only its start
+ * @param body truncated to {@link #MAX_BODY_BYTES}
  */
 record WebhookResponse(int status, HttpHeaders headers, String body) {
 
   private static final int MAX_BODY_BYTES = 4_096;
   private static final int EXCERPT_LENGTH = 200;
 
-  /** A wrong header must not hold back alerts for days. */
+  /** Caps {@code Retry-After}, so that a wrong header cannot hold back alerts for days. */
   private static final Duration MAX_DELAY = Duration.ofHours(1);
 
   /** Keeps the start of the body, and discards the rest. */
@@ -71,9 +71,9 @@ record WebhookResponse(int status, HttpHeaders headers, String body) {
   }
 
   /**
-   * How long the header {@code Retry-After} asks to wait; zero without it.
+   * The delay requested by the {@code Retry-After} header; zero if it is absent.
    *
-   * @param now counts if the response has no date
+   * @param now used if the response has no {@code Date} header
    */
   Duration retryAfter(Instant now) {
     var value = headers.firstValue("Retry-After").orElse("").strip();
@@ -97,9 +97,9 @@ record WebhookResponse(int status, HttpHeaders headers, String body) {
   }
 
   /**
-   * The start of the body as the end of a message; empty if there is no body.
+   * A message suffix that quotes the start of the body; empty if there is no body.
    *
-   * @param secrets are hidden, because error pages often repeat the request
+   * @param secrets values to mask, because error pages often echo the request
    */
   String excerpt(List<String> secrets) {
     var text = body;

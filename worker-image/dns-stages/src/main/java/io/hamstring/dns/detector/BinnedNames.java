@@ -16,8 +16,8 @@ final class BinnedNames {
   private record Name(int hash, int bin) {}
 
   /**
-   * Returns a query for each counted name, in the order of time. Its content is the {@link
-   * String#hashCode()} of the name without its domain, as far as version 1 remembered it.
+   * Returns a query for each counted name, in time order. The query's content hash is the {@link
+   * String#hashCode()} of the name without its domain, where version 1 stored that hash.
    */
   static List<WeighedQuery> read(ValueReader in) {
     var bins = in.getList(each -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
@@ -31,7 +31,8 @@ final class BinnedNames {
         int hash = i < hashes.size() ? hashes.get(i) : queries.size();
         var query =
             new WeighedQuery(i == 0 ? bin.first : bin.last, hash, hash, length, length, false);
-        // Findings use another hash, so an alerter would count these names twice.
+        // Mark as reported, because findings now use a different hash, and an alerter would count
+        // these names twice.
         query.reported = true;
         queries.add(query);
       }

@@ -7,15 +7,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Judges the labels before a domain: which look like encoded data, and which have a harmless form.
- */
+/** Classifies the labels that precede a domain as encoded data or as a harmless pattern. */
 final class DataLabels {
 
-  /** The model cannot judge shorter labels one by one. */
+  /** The minimum length at which the model can evaluate a label on its own. */
   private static final int MIN_LABEL = 5;
 
-  /** People choose no longer labels. */
+  /**
+   * Labels of at least this length count as encoded, because people do not choose host names that
+   * long.
+   */
   static final int MAX_HOST_LABEL = 40;
 
   /** Short labels in a row are judged together if they have this many characters. */
@@ -43,7 +44,9 @@ final class DataLabels {
   private final boolean namesAddress;
 
   /**
-   * @param data in lower case
+   * Splits a name into its labels.
+   *
+   * @param data the name without its domain, in lower case
    */
   DataLabels(String data, NameModel model) {
     this.model = model;
@@ -68,7 +71,7 @@ final class DataLabels {
     return namesAddress;
   }
 
-  /** The names inside, from each label to each later one of the next two: a.b, a.b.c, b.c. */
+  /** Every sequence of two or three consecutive labels. For a.b.c, these are a.b, a.b.c and b.c. */
   List<String> innerNames() {
     var names = new ArrayList<String>();
     for (int first = 0; first < labels.size() - 1; first++) {

@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * The settings that both detectors have.
  *
- * @param allowedLateness how far a line may be behind later lines of its client
+ * @param allowedLateness how far a line's timestamp may lag behind the newest line of its client
  * @param ignoredDomains the user's own domains
- * @param lookupDomains domains under which harmless software asks for encoded names
+ * @param lookupDomains domains under which harmless software queries encoded names
  */
 public record DetectorSettings(
     double threshold,

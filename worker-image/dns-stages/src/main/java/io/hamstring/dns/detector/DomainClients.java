@@ -56,7 +56,10 @@ final class DomainClients implements StateValue {
     return RETENTION;
   }
 
-  /** To forget that many clients use a domain would cause false alerts. */
+  /**
+   * Domains with more clients are evicted later, because forgetting that many clients use a domain
+   * would cause false alerts.
+   */
   @Override
   public double priority() {
     return (double) hashes.size() / MAX;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Domains of any depth, each with all names below it. Immutable. */
+/** A set of domains of any depth, each including its subdomains. Immutable. */
 public final class DomainSet {
 
   private final Set<String> domains;
@@ -20,7 +20,7 @@ public final class DomainSet {
     this.domains = domains;
   }
 
-  /** Ignores letter case, a final dot, and a leading dot or {@code *.}. */
+  /** Creates a set, ignoring letter case, a trailing dot, and a leading dot or {@code *.}. */
   public static DomainSet of(Collection<String> domains) {
     return new DomainSet(
         domains.stream()
@@ -29,7 +29,10 @@ public final class DomainSet {
             .collect(Collectors.toSet()));
   }
 
-  /** People write bücher.example, and logs have xn--bcher-kva.example. */
+  /**
+   * Converts a domain to Punycode, because users write bücher.example while logs contain
+   * xn--bcher-kva.example.
+   */
   private static String inPunycode(String domain) {
     try {
       return IDN.toASCII(domain, IDN.ALLOW_UNASSIGNED);

@@ -13,32 +13,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
 /**
- * The suspicious queries of a client below one domain. Each counts at its own log time, so neither
- * batches nor the order of the lines change a window.
+ * The suspicious queries of a client below one domain. Each query is counted at its own log
+ * timestamp, so windows do not depend on batch boundaries or line order.
  */
 final class EncodedNames implements StateValue {
 
   static final int MAX_QUERIES = 1_000;
 
-  /** An idle tunnel polls rarely, so polls are also counted over this longer time. */
+  /**
+   * The window for polls, which are queries whose answers can carry data. It is longer than the
+   * normal window because an idle tunnel polls rarely.
+   */
   private static final long POLL_WINDOW = TimeUnit.MINUTES.toMicros(30);
 
   /** Clients wait for a response at most this long. */
   private static final long MAX_RESPONSE_TIME = TimeUnit.SECONDS.toMicros(10);
 
-  /** In that time, each polled name weighs this much. */
+  /** The weight of each polled name within {@link #POLL_WINDOW}. */
   private static final int WEIGHT_OF_POLL = 20;
 
-  /** The weight of a name that was asked for before, and now has another answer. */
+  /** The minimum weight of a name that was queried before and now has a different answer. */
   private static final int WEIGHT_OF_NEW_ANSWER = 8;
 
-  /** So many queries are kept beyond the allowed lateness. */
+  /** This many of the newest queries are kept even beyond the allowed lateness. */
   private static final int ALWAYS_KEPT = 64;
 
   /** How many names are remembered with their log lines, as in HAMSTRING. */
   private static final int MAX_LINES = 10;
 
-  /** In the order of time. */
+  /** Sorted by log time. */
   private final List<WeighedQuery> queries;
 
   /** In the order of arrival. */
@@ -93,7 +96,8 @@ final class EncodedNames implements StateValue {
     boolean isKnownName = false;
     for (var each :
         queries.subList(countBefore(time - POLL_WINDOW), countBefore(time + POLL_WINDOW))) {
-      // Of the lines for a query and its response, only one may have the record type.
+      // Also match by name, because a query and its response can be separate lines, of which only
+      // one has the record type.
       boolean isSame =
           each.content == content
               || each.content == contentOfVersion1
@@ -145,7 +149,8 @@ final class EncodedNames implements StateValue {
 
   private void insert(WeighedQuery query) {
     if (queries.size() == MAX_QUERIES) {
-      // The collector's repetitions of dropped queries look new, so they do not count as late.
+      // Do not count late queries while the list is full, because the collector's repetitions of
+      // dropped queries look new.
       boolean isInOlderHalf = countBefore(query.time) < MAX_QUERIES / 2;
       queries.remove(isInOlderHalf ? MAX_QUERIES - 1 : 0);
     } else if (clock.isLate(query.time)) {
@@ -199,7 +204,7 @@ final class EncodedNames implements StateValue {
     return low;
   }
 
-  /** Forgets what no line within the allowed lateness can need. */
+  /** Drops the queries that no line within the allowed lateness can need. */
   void forgetOutdated() {
     queries
         .subList(0, Math.max(0, queries.size() - ALWAYS_KEPT))
@@ -207,7 +212,7 @@ final class EncodedNames implements StateValue {
             query -> !clock.needs(query.time, query.time, query.polls ? POLL_WINDOW : WINDOW));
   }
 
-  /** The lines need most of the room, and only a finding shows them. */
+  /** Drops the stored log lines, which take most of the space and are needed only for findings. */
   void forgetLines() {
     lines.clear();
   }

@@ -4,19 +4,23 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The log time of one stored value while a record is processed. It decides which queries are late,
- * and which evidence a query that is not late can still need. Each value has its own time, because
- * the clients of a partition can be far apart. Times are in microseconds since 1970.
+ * Tracks the log time of one stored value while a record is processed. It decides which queries are
+ * late, and which evidence must be kept for queries that are still on time. Each value has its own
+ * clock, because the log times of a partition's clients can be far apart. Times are in microseconds
+ * since 1970.
  */
 final class EvidenceClock {
 
-  /** The detectors judge each client over five minutes. */
+  /** The window over which the detectors evaluate each client. */
   static final long WINDOW = TimeUnit.MINUTES.toMicros(5);
 
   /** The time of a value that has no evidence yet. */
   static final long UNSET = 0;
 
-  /** A query that is further behind shows that a sensor's clock was wrong. */
+  /**
+   * A query that lags by more than this resets the clock, because the sensor's clock must have been
+   * wrong.
+   */
   private static final long CLOCK_CORRECTION = TimeUnit.DAYS.toMicros(1);
 
   private final long lateness;
@@ -48,9 +52,9 @@ final class EvidenceClock {
   }
 
   /**
-   * Whether evidence from {@code first} to {@code last} must be kept. The stored time counts too,
-   * so that one line with a wrong time erases nothing. So do all lines of this record, because the
-   * collector repeats them.
+   * Whether evidence from {@code first} to {@code last} must be kept. Besides the newest time, it
+   * considers the previously stored time, so that one line with a wrong timestamp erases nothing,
+   * and the times of all lines in this record, because the collector repeats them.
    */
   boolean needs(long first, long last, long window) {
     long from = first - lateness - window;
@@ -60,12 +64,15 @@ final class EvidenceClock {
         || from <= latestAdded && earliestAdded <= to;
   }
 
-  /** Whether a late line could put this time and that evidence into one window. */
+  /**
+   * Whether a late line could put {@code time} into one window with the evidence from {@code first}
+   * to {@code last}.
+   */
   boolean isWithinReach(long time, long first, long last) {
     return first - lateness - WINDOW <= time && time <= last + lateness + WINDOW;
   }
 
-  /** For how long a query that is not late can need evidence. */
+  /** How long evidence must be kept: the window plus the allowed lateness. */
   Duration retention(long window) {
     return Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(lateness + window));
   }

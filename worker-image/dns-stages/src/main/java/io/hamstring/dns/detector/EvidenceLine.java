@@ -22,7 +22,7 @@ final class EvidenceLine {
 
   private final long time;
 
-  // A new line is converted only if it is stored or reported, which most lines are not.
+  // The line as JSON, serialized lazily because most lines are never stored or reported.
   private final Supplier<byte[]> text;
   private final Supplier<JsonNode> fields;
 
@@ -33,6 +33,8 @@ final class EvidenceLine {
   }
 
   /**
+   * Wraps the log line of a query.
+   *
    * @param forNextDetector whether all fields are kept, or only those that a finding needs
    */
   static EvidenceLine of(DnsQuery query, boolean forNextDetector) {
@@ -42,7 +44,7 @@ final class EvidenceLine {
     return new EvidenceLine(query.time(), () -> Json.bytes(fields.get()), fields);
   }
 
-  /** Of an oversized line, it keeps what detectors read. */
+  /** The whole line or, if it is oversized, only the fields that detectors read. */
   private static JsonNode allFields(JsonNode line) {
     return Json.bytes(line).length <= MAX_BYTES
         ? line

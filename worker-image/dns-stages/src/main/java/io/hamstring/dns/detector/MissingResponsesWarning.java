@@ -10,7 +10,10 @@ import java.util.function.Consumer;
  */
 final class MissingResponsesWarning {
 
-  /** A log with responses has one much earlier. */
+  /**
+   * The number of queries without any response after which the warning is logged. A log that
+   * includes responses has one much earlier.
+   */
   static final int QUERIES = 1_000;
 
   private final AtomicInteger queries = new AtomicInteger();

@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * The suspicious queries of a client below one domain within a span of time.
  *
- * @param weight their sum, in characters of encoded data
+ * @param weight the queries' total weight, in characters of encoded data
  * @param queries in the order of their times; at least one
- * @param recentLines the lines that arrived last, also those of other windows
+ * @param recentLines the lines that arrived last, including those of other windows
  */
 record NameWindow(long weight, List<WeighedQuery> queries, List<EvidenceLine> recentLines) {
 

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last finding about a client, until the log shows that no more follow. An alerter reads only
- * findings, so it needs the detector to learn that the log's time has moved on.
+ * The latest finding about a client, kept until log time shows that no more will follow. An alerter
+ * reads only findings, so it relies on the detector to tell it that log time has advanced.
  *
  * @param retention the time without findings after which the behavior has ended
  */
@@ -60,7 +60,7 @@ record OpenFinding(Finding finding, QuietTimer timer, Duration retention) implem
     return timer.last() + timer.lead();
   }
 
-  /** While it is open, it ranks above all evidence that has not led to a finding. */
+  /** An open finding is evicted after any evidence that has not led to a finding. */
   @Override
   public double priority() {
     return timer.isRunning() ? Double.MAX_VALUE : 0;

@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Joins the suspicious windows of one stored value in one record. Windows that overlap become one
- * finding, which lists the names of the newest and covers the time of all.
+ * Collects the suspicious windows of one stored value while a record is processed. Overlapping
+ * windows are merged into one finding, which lists the names of the newest window and covers the
+ * time span of all.
  */
 final class PendingFindings {
 

@@ -10,12 +10,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Set;
 
-/** The registered domains of much-used sites and large companies, as a Bloom filter. */
+/** The registered domains of popular sites and large companies, as a Bloom filter. */
 public final class PopularSites {
 
   public static final String RESOURCE = "popular-sites.bin";
 
-  /** A domain that is taken for popular by mistake can hide a slow tunnel. */
+  /**
+   * The Bloom filter's false positive rate. It is low because a domain that is mistaken for popular
+   * can hide a slow tunnel.
+   */
   private static final double SHARE_OF_MISTAKES = 1e-6;
 
   private final BloomFilter<CharSequence> domains;

@@ -20,17 +20,20 @@ record QueriedName(String text, String data, String domain, Scope scope) {
   private static final CharMatcher HEX = CharMatcher.anyOf("0123456789abcdef");
   private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
 
-  /** Where the name leads. */
+  /** The kind of domain that a name belongs to. */
   enum Scope {
-    /** It lies below a registered domain. */
+    /** The name is below a registered domain. */
     PUBLIC,
-    /** Its top-level domain exists only in a private network. */
+    /** The name's top-level domain exists only in a private network. */
     PRIVATE,
-    /** It has no domain, only a tag before the data. The client asks the tunnel's server itself. */
+    /**
+     * The name has no domain, only a tag before the data, because the client queries the tunnel's
+     * server directly.
+     */
     TAGGED
   }
 
-  /** Empty for a name that has no room for data, and for reverse look-ups. */
+  /** Splits a name. Empty if the name has no room for data, or is a reverse lookup. */
   static Optional<QueriedName> of(String name) {
     var text = RegisteredDomain.withoutDots(name).toLowerCase(Locale.ROOT);
     int firstDot = text.indexOf('.');

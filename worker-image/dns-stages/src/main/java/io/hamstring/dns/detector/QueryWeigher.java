@@ -7,41 +7,52 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Weighs how much one query speaks for a tunnel, by its name, its record type and its answer. The
- * unit is one character of encoded data.
+ * Weighs how strongly a query indicates a tunnel, based on its name, its record type and its
+ * answer. The unit is one character of encoded data.
  */
 record QueryWeigher(NameModel model, DomainSet lookupDomains) {
 
   /** A tunnel with short names needs many queries, so each encoded name weighs at least this. */
   private static final int MIN_OF_ENCODED = 12;
 
-  /** A single short label such as 4f1c. Hosts have such names too. */
+  /**
+   * The weight of a single short label such as 4f1c. It is low because hosts have such names too.
+   */
   private static final int OF_SHORT_CODE = 8;
 
-  // Record types whose answers can carry data.
+  // The weight of a type in {@link #RAW_TYPES}. It and the next two weights apply to record types
+  // whose answers can carry data.
   private static final int OF_RAW_TYPE = 40;
   private static final int OF_TEXT_TYPE = 20;
   private static final int OF_NAME_TYPE = 10;
   private static final Set<String> RAW_TYPES = Set.of("NULL", "KEY", "PRIVATE");
   private static final Set<String> NAME_TYPES = Set.of("CNAME", "MX", "SRV", "ANY");
 
-  /** The types from 65280 on are for private use, and iodine takes one of them. */
+  /** Matches private-use record types, which start at 65280. The iodine tunnel uses one of them. */
   private static final Pattern PRIVATE_TYPE = Pattern.compile("TYPE65\\d{3}");
 
   private static final int OF_LARGE_ANSWER = 40;
 
-  /** The large answer of a service such as DKIM. A domain has only a few of them. */
+  /**
+   * The weight of a large answer from a service such as DKIM. A domain has only a few such records.
+   */
   private static final int OF_LARGE_SERVICE_ANSWER = 10;
 
   private static final int LARGE_TEXT = 100;
 
-  /** The mail servers of a domain can have long names. */
+  /**
+   * The size in bytes from which an answer that consists of names is large. It is higher than for
+   * text, because mail servers can have long names.
+   */
   private static final int LARGE_NAMES = 160;
 
-  /** The longest random part that clouds put into a host name. */
+  /** The longest random part, in characters, that cloud providers put into a host name. */
   private static final int MAX_CLOUD_RUN = 47;
 
-  /** SPF, DKIM, DMARC and proofs of ownership begin with a key. Base64 only ends with "=". */
+  /**
+   * Matches the {@code key=} at the start of SPF, DKIM, DMARC and ownership records. In Base64, "="
+   * occurs only at the end.
+   */
   private static final Pattern SETTINGS = Pattern.compile("[A-Za-z_-]{1,40}=[^=]");
 
   private static final Pattern REGISTRY_LABEL =
@@ -49,7 +60,7 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
 
   private static final Pattern GENERIC_DOMAIN = Pattern.compile(".+\\.(com|net|org)");
 
-  /** Empty if the query says nothing about a tunnel. */
+  /** Weighs a query; empty if it is no evidence of a tunnel. */
   Optional<QueryWeight> weigh(QueriedName name, DnsQuery query) {
     var labels = new DataLabels(name.data(), model);
     var ofName = weighName(name, labels);
@@ -78,15 +89,16 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
       return new QueryWeight(
           encoded.isEmpty() ? OF_SHORT_CODE : Math.max(MIN_OF_ENCODED, data.length()), data, false);
     }
-    // Many hosts can share one random label, which then counts once.
+    // Use only the encoded labels as content, so that a random label shared by many hosts counts
+    // once.
     return encoded.isEmpty()
         ? new QueryWeight(0, data, false)
         : new QueryWeight(Math.max(MIN_OF_ENCODED, data.length()), encoded, false);
   }
 
   /**
-   * Whether the client asks a registry such as that of Kubernetes or Consul. Its answers list all
-   * instances of a service, so they are large and change often.
+   * Whether the client queries a service registry such as that of Kubernetes or Consul. Its answers
+   * list all instances of a service, so they are large and change often.
    */
   private static boolean discoversService(QueriedName name, DnsQuery query) {
     boolean isService = "SRV".equals(query.recordType());
@@ -131,7 +143,7 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
           : ofName;
     }
     if (isLarge) {
-      // The sum, because servers shuffle their answers.
+      // Sum the hashes so that order does not matter, because servers shuffle their answers.
       var content = query.name() + answers.stream().mapToInt(String::hashCode).sum();
       return new QueryWeight(ofName.weight() + ofType + OF_LARGE_ANSWER, content, true);
     }
@@ -140,7 +152,7 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
         : new QueryWeight(ofName.weight() + ofType, query.name(), true);
   }
 
-  /** Whether a resolver has tried a complete name with the network's own domain after it. */
+  /** Whether a resolver appended the network's search domain to an already complete name. */
   private boolean hasSearchSuffix(DataLabels labels, DnsQuery query) {
     return query.asksForAddress()
         && (query.response() != Response.EXISTS

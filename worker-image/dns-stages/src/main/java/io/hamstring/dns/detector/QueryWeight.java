@@ -1,7 +1,7 @@
 package io.hamstring.dns.detector;
 
 /**
- * How much a query speaks for a tunnel.
+ * How strongly a query indicates a tunnel.
  *
  * @param weight in characters of encoded data
  * @param content what the query transports; the same content counts once in five minutes

@@ -15,7 +15,10 @@ final class VisitedSites {
 
   private static final long MINUTE = TimeUnit.MINUTES.toMicros(1);
 
-  /** So many sites excuse as many missing domains as a window can hold. */
+  /**
+   * The limit of sites per minute. This many already offset as many nonexistent domains as a window
+   * can hold.
+   */
   private static final int MAX_PER_MINUTE = 200;
 
   private static final int MAX_ENTRIES = 30 * MAX_PER_MINUTE;
@@ -51,7 +54,7 @@ final class VisitedSites {
     out.putLongs(entries, size);
   }
 
-  /** Returns whether the visit is new. */
+  /** Records a visit, and returns whether it was added. */
   boolean add(RegisteredDomain domain, long time, boolean failed) {
     return add(hash(domain), time, failed);
   }
@@ -75,7 +78,10 @@ final class VisitedSites {
     return add(Finding.hash(name), time, false);
   }
 
-  /** Removes a name from these minutes, and returns a time in each minute that had it. */
+  /**
+   * Removes a name from the minutes between {@code from} and {@code to}, and returns a timestamp
+   * for each minute that contained it.
+   */
   List<Long> removeName(String name, long from, long to) {
     var times = new ArrayList<Long>();
     int hash = Finding.hash(name);
@@ -130,7 +136,10 @@ final class VisitedSites {
     return new Count(sites, failed);
   }
 
-  /** Forgets what the clock no longer needs, and the oldest visits if there is little room. */
+  /**
+   * Drops the visits that are too old to be needed, and also the oldest ones if the list is more
+   * than three quarters full.
+   */
   void forgetOutdated(EvidenceClock clock) {
     int kept = 0;
     for (int i = Math.max(0, size - MAX_ENTRIES + MAX_ENTRIES / 4); i < size; i++) {
@@ -152,7 +161,10 @@ final class VisitedSites {
     return Math.floorDiv(time, MINUTE) << Integer.SIZE | Integer.toUnsignedLong(hash << 1);
   }
 
-  /** The hash is stored, and that of a record may differ between Java versions. */
+  /**
+   * An explicit hash, because it is stored and a Java record's {@code hashCode} may differ between
+   * Java versions.
+   */
   private static int hash(RegisteredDomain domain) {
     return 31 * domain.label().hashCode() + domain.suffix().hashCode();
   }

@@ -9,11 +9,11 @@ final class WeighedQuery {
   /** Microseconds since 1970. */
   final long time;
 
-  // Hashes of the whole name, and of what the query transports.
+  // The hash of the whole name. {@link #content} is the hash of the data that the query transports.
   final int name;
   final int content;
 
-  /** The characters of the name without its domain. */
+  /** The length of the name without its domain. */
   final int length;
 
   final int weight;

@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 /** Reads the categories {@code queries} and {@code responses} of BIND's log. */
 final class BindLog {
 
-  /** Old versions write neither the client's object nor the name in parentheses. */
+  /**
+   * Matches a query or response line. Old BIND versions log neither the client's object address nor
+   * the name in parentheses.
+   */
   private static final Pattern ENTRY =
       Pattern.compile(
           "client (?:@\\w+ )?(?<client>[\\p{XDigit}:.]{2,45}(?:%[\\w.-]{1,20})?)#(?<port>\\d{1,5})"

@@ -15,7 +15,7 @@ final class CompactJsonScanner {
 
   private static final int MAX_FIELDS = 128;
 
-  /** For names and numbers. It is below the limits of the JSON parser. */
+  /** The maximum length of a field name or number. It is below the JSON parser's limits. */
   private static final int MAX_TOKEN_LENGTH = 200;
 
   private static final int UNICODE_ESCAPE_LENGTH = 6;
@@ -26,7 +26,7 @@ final class CompactJsonScanner {
   private int limit;
   private int position;
 
-  /** Scans the content of a quoted line; created for the first one. */
+  /** The scanner for the content of quoted lines, created on first use. */
   private CompactJsonScanner unquoted;
 
   CompactJsonScanner(byte[] text) {
@@ -38,7 +38,7 @@ final class CompactJsonScanner {
     return position == limit;
   }
 
-  /** Passes this text if it comes next. */
+  /** Consumes the text if it comes next, and returns whether it did. */
   boolean skip(String expected) {
     for (int i = 0; i < expected.length(); i++) {
       if (at(position + i) != expected.charAt(i)) {
@@ -57,7 +57,10 @@ final class CompactJsonScanner {
     return isNext;
   }
 
-  /** Reads a field with this name, a text without escapes and a comma; otherwise returns null. */
+  /**
+   * Reads {@code "name":"value",} and returns the value; null if the input differs or the value
+   * contains escapes.
+   */
   String textField(String name) {
     if (!skip('"') || !skip(name) || !skip("\":\"")) {
       return null;
@@ -68,7 +71,7 @@ final class CompactJsonScanner {
     return skip("\",") ? new String(text, start, length, ISO_8859_1) : null;
   }
 
-  /** Reads an object, or a text that contains one; otherwise returns null. */
+  /** Reads a JSON object, or a string that contains one; otherwise returns null. */
   CompactLine line() {
     return skip('"') ? quotedObject() : object();
   }
@@ -120,7 +123,10 @@ final class CompactJsonScanner {
         Arrays.copyOf(hashes, count));
   }
 
-  /** Refuses a name that may be there twice, because the parser keeps only its last value. */
+  /**
+   * Consumes a field name. Returns false for a possible duplicate, because the JSON parser would
+   * keep only the last value.
+   */
   private boolean skipName(int index) {
     if (!skip('"')) {
       return false;
@@ -182,7 +188,10 @@ final class CompactJsonScanner {
     position = next;
   }
 
-  /** The bytes of characters outside ASCII are negative. */
+  /**
+   * Whether a byte is ASCII that needs no JSON escape. Non-ASCII bytes are negative, so they fail
+   * the first comparison.
+   */
   private static boolean isPlain(byte character) {
     return character >= ' ' && character != '"' && character != '\\';
   }
@@ -194,7 +203,7 @@ final class CompactJsonScanner {
     }
     int code = 0;
     for (int i = 2; i < UNICODE_ESCAPE_LENGTH; i++) {
-      // Any other character makes the code negative.
+      // A character that is not a lower-case hex digit makes the code negative.
       code = code << 4 | "0123456789abcdef".indexOf(at(position + i));
     }
     if (at(position + 1) != 'u' || code <= Byte.MAX_VALUE) {
@@ -204,7 +213,10 @@ final class CompactJsonScanner {
     return true;
   }
 
-  /** The spelling of numbers with a sign, an exponent or many leading zeros can change. */
+  /**
+   * Consumes a number if it would be written back identically. A sign, an exponent or many leading
+   * zeros can change its spelling.
+   */
   private boolean skipNumber() {
     int start = position;
     boolean mayChange = skip('-');

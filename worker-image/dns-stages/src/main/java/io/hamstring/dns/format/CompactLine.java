@@ -23,6 +23,8 @@ final class CompactLine extends ObjectNode {
   private final byte[] text;
 
   /**
+   * Wraps scanned JSON text.
+   *
    * @param text an object that {@link CompactJsonScanner} has accepted
    * @param starts where each field begins in the text, followed by the length of the text
    * @param hashes the {@link String#hashCode} of each field's name

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Gives record types or response codes their registered names, however a log spells them.
+ * Maps record types or response codes to their registered names, however a log spells them.
  *
- * @param bySpelling the keys have only capital letters and digits
- * @param numberPrefix is written before a number that has no name
- * @param highestNumber a higher one is a number of some vendor
+ * @param bySpelling the registered names by spelling; keys contain only capital letters and digits
+ * @param numberPrefix the prefix for a number that has no name
+ * @param highestNumber the highest standard number; higher numbers are vendor-specific
  */
 record DnsCodes(
     Map<String, String> bySpelling, Set<String> names, String numberPrefix, int highestNumber) {
@@ -34,7 +34,7 @@ record DnsCodes(
           "TYPE",
           65_535);
 
-  /** The numbers from 1460 on are the error codes of Windows. */
+  /** The DNS response codes. Numbers from 1460 up are Windows error codes. */
   static final DnsCodes RESPONSE_CODES =
       of(
           """
@@ -54,11 +54,17 @@ record DnsCodes(
   private static final Set<String> NONE = Set.of("", "-");
   private static final int MAX_LENGTH = 100;
 
-  /** As in {@code 1 (A)}, {@code NXDOMAIN(3)} and {@code 3:NXDOMAIN}. */
+  /**
+   * Matches the separator between a number and a name, as in {@code 1 (A)}, {@code NXDOMAIN(3)} and
+   * {@code 3:NXDOMAIN}.
+   */
   private static final Pattern BETWEEN_NUMBER_AND_NAME =
       Pattern.compile("[(\\[:/]|(?<=^\\d{1,5})[ -]");
 
-  /** As in {@code DNS_ERROR_RCODE_NAME_ERROR}, {@code TYPE65}, Zeek's {@code query-65}, or IN A. */
+  /**
+   * Matches prefixes and suffixes to ignore, as in {@code DNS_ERROR_RCODE_NAME_ERROR}, {@code
+   * TYPE65}, Zeek's {@code query-65}, or {@code IN A}.
+   */
   private static final Pattern DECORATION =
       Pattern.compile("^(?:DNS|ERROR|INFO|RCODE|[QR]?TYPE|QUERY|UNKNOWN|UNASSIGNED|IN)++|RECORD$");
 

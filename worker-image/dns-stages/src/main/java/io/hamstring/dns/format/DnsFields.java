@@ -21,7 +21,10 @@ public final class DnsFields {
   /** The name of the response code. */
   public static final String RESPONSE_CODE = "status_code";
 
-  /** The response code of a line that has only the query, whatever the response was. */
+  /**
+   * The placeholder response code for a line that logs only the query, so that the response is
+   * unknown.
+   */
   public static final String NOT_LOGGED = "NOT_LOGGED";
 
   /** The number of the response code. */
@@ -52,7 +55,10 @@ public final class DnsFields {
     return dotted(text(line.path(NAME)));
   }
 
-  /** Reads names such as {@code (3)www(7)example(3)org(0)}, and removes quotes and blanks. */
+  /**
+   * Converts names such as {@code (3)www(7)example(3)org(0)} to dotted form, and strips surrounding
+   * quotes and whitespace.
+   */
   static String dotted(String text) {
     var name = text.strip();
     if (name.length() > 2 && name.startsWith("\"") && name.endsWith("\"")) {
@@ -63,7 +69,7 @@ public final class DnsFields {
         : name;
   }
 
-  /** Whether a client asks for this type when it wants to connect. No type counts as one. */
+  /** Whether clients query this record type in order to connect. A missing type also counts. */
   public static boolean isAddressType(String recordType) {
     return ADDRESS_TYPES.contains(recordType);
   }

@@ -11,7 +11,10 @@ import java.util.Map;
  */
 public final class DnsmasqExchanges {
 
-  /** The most lines between a query and its reply. A restarted collector repeats as many. */
+  /**
+   * The maximum number of lines between a query and its reply. It equals the default look-back,
+   * which a restarted collector rereads.
+   */
   private static final int MAX_DISTANCE = 2_000;
 
   private static final LogLine WITHOUT_QUERY =
@@ -20,7 +23,7 @@ public final class DnsmasqExchanges {
       LogLine.invalid("value: duplicate reply of dnsmasq without its original");
   private static final LogLine ALIAS = LogLine.ignored("alias in a reply of dnsmasq");
 
-  /** By the ID of the exchange. */
+  /** Recent queries, by exchange ID. */
   private final Map<String, Seen<Question>> questions = new LinkedHashMap<>();
 
   /** Results that came before their query, by the ID of the exchange. */
@@ -29,7 +32,7 @@ public final class DnsmasqExchanges {
   private final Map<Question, Seen<String>> latestResults = new LinkedHashMap<>();
 
   /**
-   * The part that a line has in the exchange of a query and its reply.
+   * The role of a line in an exchange, which is a query and its reply.
    *
    * @param id the same in all lines of the exchange
    * @param result what a reply says, such as {@code NXDOMAIN} or a text; null for the query
@@ -45,7 +48,7 @@ public final class DnsmasqExchanges {
 
   private record Seen<T>(long position, T value) {}
 
-  /** Returns a copy that can change without changing this one. */
+  /** Returns an independent copy. */
   public DnsmasqExchanges copy() {
     var copy = new DnsmasqExchanges();
     copy.questions.putAll(questions);
@@ -55,7 +58,8 @@ public final class DnsmasqExchanges {
   }
 
   /**
-   * Takes the next line of any log, and returns it with what the earlier lines say about it.
+   * Returns the next line, completed from earlier lines of its exchange. Lines of other logs are
+   * returned unchanged.
    *
    * @param position the offset or the number of the line
    */
@@ -73,7 +77,7 @@ public final class DnsmasqExchanges {
     var question = questions.get(part.id());
     if (DnsmasqLog.ALIAS.equals(part.result())
         && (question == null || !"CNAME".equals(question.value().type()))) {
-      // The last line of the reply has the result.
+      // Ignore the alias, because the last line of the reply contains the result.
       return ALIAS;
     }
     if (question == null) {

@@ -30,27 +30,33 @@ final class DnsmasqLog {
       Pattern.compile(
           EXTRA + "query\\[(?<type>[\\w=-]+)] (?<name>.+) from (?<client>" + ADDRESS + ")");
 
-  /** Other sources, such as block lists and hosts files, do not show whether a name exists. */
+  /**
+   * Matches a forwarded or cached reply. Replies from other sources, such as block lists and hosts
+   * files, do not show whether a name exists.
+   */
   static final Pattern REPLY =
       Pattern.compile(EXTRA + "(?:reply|cached|cached-stale) (?<name>.+?) is (?<result>.+)");
 
-  /** What remains recognizable of a query or a reply to a client in any form. */
+  /** Loosely matches a query or a reply to a client, to detect lines in an unsupported form. */
   private static final Pattern QUERY_OR_REPLY =
       Pattern.compile(
           "(?<![\\w-])query\\[|/\\d{1,5}\\s+(?:reply|cached\\S*)\\s+\\S+\\s+is\\s"
               + "|\\b(?:reply|cached\\S*)\\s+\\S+\\s+is\\s+NXDOMAIN");
 
-  /** The keys that dnsmasq looks up itself, to validate a reply. */
+  /** Matches the DNSSEC lookups that dnsmasq makes itself to validate a reply. */
   private static final Pattern DNSSEC =
       Pattern.compile("(?:DS|DNSKEY) .*keytag|no DS|BOGUS|not supported");
 
-  /** The result of a name whose target is in the next line. */
+  /** The result logged for an alias, whose target follows in the next line. */
   static final String ALIAS = "<CNAME>";
 
-  /** The result of a query that got the reply to another client's query. */
+  /** The result logged for a query that was answered with the reply to another client's query. */
   static final String DUPLICATE = "duplicate";
 
-  /** Without the tag, as in a field of journald's JSON, only these other lines are recognized. */
+  /**
+   * Matches other dnsmasq messages. Without the program tag, as in a field of journald's JSON, only
+   * these are recognized as coming from dnsmasq.
+   */
   private static final Pattern OTHER =
       Pattern.compile(EXTRA + "(?:forwarded \\S+ to \\S+|(?:config|gravity blocked) \\S+ is \\S+)");
 
@@ -60,7 +66,10 @@ final class DnsmasqLog {
   private static final Set<String> ERRORS = Set.of("NXDOMAIN", "SERVFAIL", "REFUSED");
   private static final LogLine IGNORED = LogLine.ignored("line of dnsmasq without a query");
 
-  /** Without these replies no generated names are found, so they must not vanish in silence. */
+  /**
+   * Replies without a client are reported as invalid rather than ignored, because generated names
+   * cannot be detected without them.
+   */
   private static final LogLine WITHOUT_CLIENT =
       LogLine.invalid("value: reply of dnsmasq without its client; set log-queries=extra");
 
@@ -75,14 +84,17 @@ final class DnsmasqLog {
     return ERRORS.stream().filter(result::startsWith).findFirst().orElse("NOERROR");
   }
 
-  /** Whether a result is the data of an answer, and not a word of dnsmasq about it. */
+  /** Whether a result is answer data, rather than an error or a placeholder from dnsmasq. */
   static boolean isData(String result) {
     return "NOERROR".equals(responseCode(result))
         && !result.startsWith("NODATA")
         && !"<TXT>".equals(result);
   }
 
-  /** What the lines of a query and its reply share. The numbers begin again after a restart. */
+  /**
+   * The ID that a query shares with its reply. It includes the client and port, because serial
+   * numbers start over after a restart.
+   */
   static String exchange(Matcher line) {
     return line.group("serial") + " " + line.group("peer") + "/" + line.group("port");
   }
@@ -93,7 +105,10 @@ final class DnsmasqLog {
     return (line.contains("dnsmasq") || line.contains("pihole-FTL")) && tag.find() ? tag.end() : 0;
   }
 
-  /** Whether a name or an answer can follow this text. dnsmasq does not escape JSON in them. */
+  /**
+   * Whether this prefix starts a dnsmasq query or reply. JSON after it is then part of a name or an
+   * answer, which dnsmasq does not escape.
+   */
   static boolean beginsQueryOrReply(String prefix) {
     return BEFORE_NAME.matcher(prefix.substring(messageStart(prefix))).lookingAt();
   }
@@ -131,7 +146,8 @@ final class DnsmasqLog {
       return isMissing(reply) ? WITHOUT_CLIENT : IGNORED;
     }
     var result = reply.group("result");
-    // Failures are logged as "reply error is SERVFAIL". A rare code would be read as an answer.
+    // dnsmasq logs failures as "reply error is SERVFAIL". Ignore other error codes, which would be
+    // mistaken for answer data.
     boolean isRareError = "error".equals(reply.group("name")) && isData(result);
     if (isRareError || DNSSEC.matcher(result).lookingAt()) {
       return IGNORED;

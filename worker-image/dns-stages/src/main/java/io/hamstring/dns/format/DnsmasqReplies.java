@@ -11,19 +11,24 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 /**
- * Completes a file of dnsmasq where that needs the lines of all clients in their order, which a
- * stage does not get. It adds numbers and clients, as {@code log-queries=extra} does, and the
- * result of a duplicate query. Not thread-safe.
+ * Preprocesses a dnsmasq log file. This requires the lines of all clients in order, which a stage
+ * does not receive. It adds serial numbers and clients, as {@code log-queries=extra} does, and the
+ * results of duplicate queries. Not thread-safe.
  */
 public final class DnsmasqReplies {
 
-  /** More than dnsmasq forwards at the same time. Blocked queries never get a reply. */
+  /**
+   * The size limit of each map, which exceeds the number of queries that dnsmasq forwards
+   * concurrently. A limit is needed because blocked queries never get a reply.
+   */
   private static final int MAX_WAITING = 10_000;
 
-  /** A client asks for a few record types of one name. */
+  /** The limit of unanswered queries per name. A client queries a few record types for one name. */
   private static final int MAX_WAITING_PER_NAME = 8;
 
-  /** The prefixes that the queries without a reply have got, the latest first. */
+  /**
+   * The prefixes (serial number and client) assigned to unanswered queries, by name, newest first.
+   */
   private final Map<String, Deque<String>> prefixesByName = new LinkedHashMap<>();
 
   private final Map<String, String> namesByExchange = new LinkedHashMap<>();
@@ -35,12 +40,12 @@ public final class DnsmasqReplies {
 
   private boolean hasGuessed;
 
-  /** Whether a reply got the client that asked for its name last. */
+  /** Whether any reply was attributed by guess to the client that last queried its name. */
   public boolean hasGuessed() {
     return hasGuessed;
   }
 
-  /** Takes the next line, and returns it with what earlier lines tell about it. */
+  /** Returns the next line, completed with information from earlier lines. */
   public byte[] completed(byte[] bytes) {
     if (bytes[0] == '{' || bytes.length > ResolverText.MAX_LENGTH) {
       return bytes;
@@ -91,7 +96,8 @@ public final class DnsmasqReplies {
   }
 
   private String takePrefix(Matcher reply) {
-    // A missing name has one line for each query. Another name can have many for one query.
+    // NXDOMAIN is logged once per query, whereas an existing name can have many reply lines for one
+    // query.
     var waiting =
         DnsmasqLog.isMissing(reply)
             ? prefixesByName.get(name(reply))
@@ -102,7 +108,10 @@ public final class DnsmasqReplies {
     return waiting.size() > 1 ? waiting.pollFirst() : waiting.peekFirst();
   }
 
-  /** The reply to a duplicate query directly follows the reply to the original. */
+  /**
+   * Gives a duplicate query the result of the original, whose reply directly precedes the
+   * duplicate's.
+   */
   private Optional<String> withResult(Matcher reply) {
     var name = namesByExchange.get(DnsmasqLog.exchange(reply));
     if (name == null) {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 final class EcsJson implements JsonFormat {
 
-  // The events of a Windows DNS server about its clients. Its other events, such as 260 to 262,
-  // name the upstream server.
+  // The IDs of Windows DNS server events for client queries. Events that are in neither this set
+  // nor the next, such as 260 to 262, refer to the upstream server.
   private static final Set<String> WINDOWS_QUERIES = Set.of("256", "259");
   private static final Set<String> WINDOWS_RESPONSES = Set.of("257", "258");
 
@@ -50,7 +50,9 @@ final class EcsJson implements JsonFormat {
   }
 
   /**
-   * @param isSentByServer whether the event is known to describe the packet of the response
+   * Converts the fields that queries and responses share.
+   *
+   * @param isSentByServer whether the event is known to describe the response packet
    */
   private static LineBuilder line(
       ObjectNode event, JsonNode name, boolean isSentByServer, Envelope envelope) {
@@ -84,7 +86,10 @@ final class EcsJson implements JsonFormat {
     return isOfWindows ? text(first(event, "event.code", "winlog.event_id")) : "";
   }
 
-  /** Zeek writes one event for query and response, and calls it a query if it has no answers. */
+  /**
+   * Whether the event is only a query. Zeek and Corelight events never are: they cover query and
+   * response, and are labeled as a query if there are no answers.
+   */
   private static boolean isQuery(ObjectNode event) {
     var origin = text(first(event, "event.module", "event.dataset"));
     var type = text(first(event, "dns.type", "dns.query.type")).strip();

@@ -7,13 +7,13 @@ record Endpoint(JsonNode address, JsonNode port) {
 
   private static final int DNS_PORT = 53;
 
-  /** Operating systems choose the ports of clients from here on. */
+  /** The lowest ephemeral port that operating systems assign to clients. */
   private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
   /**
    * Whether this end is the resolver. Logs name the ends of a response in either order.
    *
-   * @param otherwise the answer if the ports do not tell
+   * @param otherwise the result if the ports are inconclusive
    */
   boolean isServerOf(Endpoint other, boolean otherwise) {
     int own = JsonPaths.number(port).orElse(0);

@@ -6,7 +6,8 @@ import io.hamstring.support.Timestamps;
 import java.util.OptionalLong;
 
 /**
- * What the wrappers around a record tell about its time. Times are microseconds since 1970.
+ * The timestamps from the wrappers that log shippers put around a record. Times are microseconds
+ * since 1970.
  *
  * @param received the time of the Kafka record
  * @param time the time of the innermost wrapper that has one
@@ -34,8 +35,9 @@ record Envelope(long received, OptionalLong time, int depth) {
   }
 
   /**
-   * The time of a record in the sensor's format. A value that is no time stays unchanged, so that
-   * the collector's rules report it. A shipper that parses a record often moves its time away.
+   * A record's timestamp, converted to the sensor's format. An invalid value is returned unchanged,
+   * so that the collector's rules report it. A missing value falls back to the shipper's timestamp,
+   * because a shipper that parses a record often moves the time to another field.
    *
    * @param own the value of the record's own field; may be missing
    */

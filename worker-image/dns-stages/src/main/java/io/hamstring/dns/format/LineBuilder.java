@@ -27,7 +27,10 @@ final class LineBuilder {
     return field("dns_server_ip", address).number("dns_server_port", port);
   }
 
-  /** Resolvers write a dot after a name, and sensors do not. */
+  /**
+   * Sets the name and the record type. A trailing dot is removed, because resolvers log it and
+   * sensors do not.
+   */
   LineBuilder question(JsonNode name, JsonNode type) {
     var value = single(name);
     var text = DnsFields.dotted(JsonPaths.text(value));
@@ -51,8 +54,8 @@ final class LineBuilder {
   }
 
   /**
-   * Sets the code of an event that is a query. The header of each query has NOERROR, but some logs
-   * add the real response to the query's event.
+   * Sets the response code of a query event. NOERROR without answers counts as no response, because
+   * every query header has that code. Some logs do add the real response to the query event.
    */
   LineBuilder responseCodeOfQuery(JsonNode code) {
     responseCode(code);
@@ -70,7 +73,10 @@ final class LineBuilder {
     return LogLine.of(line);
   }
 
-  /** A value that is neither a text nor a number stays, so that it is reported as unknown. */
+  /**
+   * Sets a field to the registered name of a code. A value that is neither text nor a number is
+   * kept, so that it is reported as unknown.
+   */
   private LineBuilder code(String name, DnsCodes codes, JsonNode code) {
     var value = single(code);
     return value.isBoolean() || !value.isEmpty()
@@ -78,7 +84,10 @@ final class LineBuilder {
         : text(name, codes.name(JsonPaths.text(value)));
   }
 
-  /** Elasticsearch and Splunk can export each value as a list. */
+  /**
+   * Unwraps a single-element list, because Elasticsearch and Splunk can export every value as a
+   * list.
+   */
   private static JsonNode single(JsonNode value) {
     return value.isArray() && value.size() == 1 ? value.get(0) : value;
   }

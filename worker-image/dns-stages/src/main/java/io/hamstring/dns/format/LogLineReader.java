@@ -38,12 +38,12 @@ public final class LogLineReader {
 
   private static final int MAX_WRAPPERS = 5;
 
-  /** Syslog's header with its structured data is shorter. */
+  /** How far to search for JSON after a prefix. A syslog header with structured data is shorter. */
   private static final int MAX_PREFIX_LENGTH = 2_048;
 
   /**
-   * Where shippers put a line that they do not parse. Other texts are never read as lines, because
-   * somebody could forge a line in a field such as a user agent.
+   * The fields in which shippers put an unparsed line. Other text fields are never read as log
+   * lines, because an attacker could forge a line in a field such as a user agent.
    */
   private static final Set<String> TEXT_FIELDS =
       Set.of(
@@ -76,7 +76,9 @@ public final class LogLineReader {
   }
 
   /**
-   * @param keepsTime accepts the times that stay unchanged in lines of the sensor's format
+   * Like {@link #of(ConfigSection)}, with a custom rule for timestamps.
+   *
+   * @param keepsTime accepts the timestamps that are left unchanged in lines of the sensor's format
    */
   public static LogLineReader of(ConfigSection config, Predicate<JsonNode> keepsTime) {
     return new LogLineReader(MappedJson.of(config), keepsTime);
@@ -96,6 +98,8 @@ public final class LogLineReader {
   }
 
   /**
+   * Reads the value of a record.
+   *
    * @param value may be null
    * @param receivedMillis the time of a line that has none, and the source of a missing year
    */
@@ -192,7 +196,8 @@ public final class LogLineReader {
         best = line;
       }
     }
-    // An object with a client is a line itself, unless there is a query in it.
+    // A wrapper with a client address is treated as the log line itself, unless it contains a
+    // query.
     return wrapper.has(LogLine.SRC_IP) ? Optional.empty() : Optional.ofNullable(best);
   }
 

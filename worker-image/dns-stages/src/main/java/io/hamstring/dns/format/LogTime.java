@@ -22,14 +22,23 @@ final class LogTime {
   private static final List<String> MONTHS =
       List.of("jan feb mar apr may jun jul aug sep oct nov dec".split(" "));
 
-  /** From these numbers on, a time counts milliseconds, microseconds or nanoseconds. */
+  /**
+   * The thresholds from which an epoch timestamp is read as milliseconds, microseconds and
+   * nanoseconds.
+   */
   private static final List<BigDecimal> UNITS =
       List.of(new BigDecimal("1e11"), new BigDecimal("1e14"), new BigDecimal("1e17"));
 
-  /** The year 2286. A larger number has another meaning, such as {@code 20260301120000}. */
+  /**
+   * The largest accepted epoch second, in the year 2286. A larger number means something else, such
+   * as {@code 20260301120000}.
+   */
   private static final BigDecimal LAST_SECOND = new BigDecimal("1e10");
 
-  /** The clock of a sender may be ahead, and so may its zone. */
+  /**
+   * How far a timestamp without a year can be in the future, because the sender's clock and time
+   * zone may be ahead.
+   */
   private static final long MAX_MICROS_AHEAD = Duration.ofDays(2).toNanos() / 1_000;
 
   private static final String CLOCK =
@@ -41,7 +50,10 @@ final class LogTime {
   private static final String DAY = "(?<day>\\d\\d?)";
   private static final String YEAR = "(?<year>\\d{4})";
 
-  /** ISO 8601 and its relatives, mail and web servers, Kibana, C's ctime, and BSD syslog. */
+  /**
+   * The timestamp formats of ISO 8601 and its variants, mail and web servers, Kibana, C's ctime,
+   * and BSD syslog.
+   */
   private static final List<Pattern> FORMS =
       List.of(
           form(YEAR + "[-/.](?<month>\\d\\d?)[-/.]" + DAY + "[T _]" + CLOCK + ZONE),
@@ -54,13 +66,15 @@ final class LogTime {
   private static final Pattern NUMBER_IN_BRACKETS =
       Pattern.compile("\\[(\\d{10}(?:\\.\\d{1,9})?)[],]");
 
-  /** Tools that follow the logs of pods color their prefixes. */
+  /** Matches ANSI color codes, which tools that tail pod logs add to their prefixes. */
   private static final Pattern COLOR_CODE = Pattern.compile("\\e\\[[\\d;]{0,20}m");
 
   private LogTime() {}
 
   /**
-   * @param now when the time was received; it supplies a missing year
+   * Parses a numeric or textual timestamp.
+   *
+   * @param now when the record was received, which supplies a missing year
    */
   static OptionalLong of(JsonNode value, long now) {
     if (value.isNumber()) {

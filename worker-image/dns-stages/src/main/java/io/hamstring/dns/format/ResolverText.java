@@ -19,7 +19,10 @@ record ResolverText(String resolver, Pattern response, Pattern anyResponse, Patt
   /** Longer than any line of a resolver. It limits the work of the patterns. */
   static final int MAX_LENGTH = 4_096;
 
-  /** The plugin {@code log}. Versions before 1.2 wrote a time before the id. */
+  /**
+   * The output of CoreDNS's {@code log} plugin. Versions before 1.2 wrote a timestamp before the
+   * query ID.
+   */
   private static final ResolverText CORE_DNS =
       new ResolverText(
           "CoreDNS",
@@ -31,7 +34,7 @@ record ResolverText(String resolver, Pattern response, Pattern anyResponse, Patt
           Pattern.compile(" (?:udp|tcp) \\d+ (?:true|false) \\d+\""),
           Pattern.compile("\\[(?:INFO|WARNING|ERROR)] plugin/"));
 
-  /** The option {@code log-replies}. */
+  /** The output of Unbound's {@code log-replies} option. */
   private static final ResolverText UNBOUND =
       new ResolverText(
           "Unbound",
@@ -65,7 +68,7 @@ record ResolverText(String resolver, Pattern response, Pattern anyResponse, Patt
               ? LogLine.inUnknownForm(resolver)
               : LogLine.ignored("line of " + resolver + " without a response"));
     }
-    // The client chooses the name, so a time in it must not count.
+    // Look for a timestamp only before the name, because the client controls the name.
     var beforeName = line.substring(0, parts.start("name"));
     return Optional.of(
         new LineBuilder(envelope.after(beforeName).timeOrReceived())

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Reads the JSON of HAMSTRING's sensor. Only the time may change.
+ * Reads the JSON of HAMSTRING's sensor. Only the timestamp is converted.
  *
  * @param keepsTime accepts the times that need no conversion
  */

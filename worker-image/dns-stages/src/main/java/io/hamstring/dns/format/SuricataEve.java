@@ -39,7 +39,8 @@ final class SuricataEve implements JsonFormat {
     }
     var source = new Endpoint(event.path("src_ip"), event.path("src_port"));
     var destination = new Endpoint(event.path("dest_ip"), event.path("dest_port"));
-    // Version 2 has the direction of the flow since Suricata 5, the others that of the packet.
+    // In EVE version 2 (since Suricata 5), source and destination are those of the flow; in other
+    // versions, those of the packet.
     boolean isFromServer =
         source.isServerOf(destination, !text(find(event, "dns.version")).equals("2"));
     var client = isFromServer ? destination : source;

@@ -5,13 +5,13 @@ import io.hamstring.contract.PrintableText;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A value of a valid log line that keeps the detectors from judging the line. */
+/** A value in an otherwise valid log line that prevents the detectors from evaluating the line. */
 public record UnknownValue(String field, String value) {
 
   private static final int MAX_LENGTH = 60;
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}-]+");
 
-  /** What dnsmasq writes for a name with control characters or other bytes than ASCII. */
+  /** What dnsmasq writes for a name with control characters or non-ASCII bytes. */
   private static final String UNPRINTED = "<name unprintable>";
 
   /** The first such value of a line in the sensor's format. */
@@ -42,7 +42,10 @@ public record UnknownValue(String field, String value) {
     return value.isBoolean() || !value.isEmpty();
   }
 
-  /** The first labels can have any character, but a top-level domain cannot. */
+  /**
+   * Whether the top-level domain contains an invalid character. Only the other labels can contain
+   * any character.
+   */
   private static boolean endsOddly(String name) {
     int end = name.length() - (name.endsWith(".") ? 1 : 0);
     for (int i = end - 1; i >= 0 && name.charAt(i) != '.'; i--) {
@@ -58,7 +61,7 @@ public record UnknownValue(String field, String value) {
     return UNPRINTED.equals(value);
   }
 
-  /** The broken rule. Reports count by rule, so it shows only the form of a name. */
+  /** The violated rule. Reports are aggregated by rule, so a name is reduced to its pattern. */
   public String rule() {
     if (isUnprintedName()) {
       return field + ": not printed by dnsmasq";

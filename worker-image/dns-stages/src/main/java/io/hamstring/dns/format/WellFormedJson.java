@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
  */
 public final class WellFormedJson {
 
-  /** An escaped backslash, a whole pair, or in the group a half. */
+  /**
+   * Matches an escaped backslash, an escaped surrogate pair, or (in group 1) an unpaired surrogate.
+   */
   private static final Pattern ESCAPE =
       Pattern.compile(
           "\\\\(?:\\\\|u(?i:d[89ab]..)\\\\u(?i:d[c-f]..)|(u(?i:d[89a-f])\\p{XDigit}{2}))");
@@ -24,7 +26,7 @@ public final class WellFormedJson {
     return of(Json.bytes(json));
   }
 
-  /** All other bytes stay as they are. */
+  /** Replaces the escapes of unpaired surrogates, and leaves all other bytes unchanged. */
   public static byte[] of(byte[] json) {
     var text = new String(json, ISO_8859_1);
     if (text.indexOf('\\') < 0) {

@@ -29,7 +29,9 @@ final class ZeekJson implements JsonFormat {
   private record Name(String inZeek, String inSensor) {}
 
   /**
-   * @param pairs in the order of the sensor
+   * Maps Zeek's field names to the sensor's.
+   *
+   * @param pairs in the sensor's field order
    */
   private record Names(List<Name> pairs, Set<String> inZeek) {
 
@@ -76,7 +78,10 @@ final class ZeekJson implements JsonFormat {
     return Optional.of(LogLine.of(line));
   }
 
-  /** Reduced logs have only the numbers of type and response code. */
+  /**
+   * Fills in the names of the record type and response code, because reduced logs contain only
+   * their numbers.
+   */
   private static void nameCodes(JsonNode typeNumber, ObjectNode line) {
     if (!line.hasNonNull(DnsFields.RECORD_TYPE) && JsonPaths.number(typeNumber).isPresent()) {
       line.put(DnsFields.RECORD_TYPE, DnsCodes.RECORD_TYPES.name(JsonPaths.text(typeNumber)));

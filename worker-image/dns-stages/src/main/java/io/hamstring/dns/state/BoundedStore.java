@@ -71,9 +71,9 @@ public record BoundedStore(StateStore store, StateLimit limit) {
   }
 
   /**
-   * Removes outdated values first, which is no loss and is not counted. Next are the values of the
-   * older half with the lowest priority. The newer half is last, so that new evidence has time to
-   * grow.
+   * Evicts values until the store is below its target size. Outdated values go first, which loses
+   * nothing and is not counted as an eviction. The older half of the rest follows, lowest priority
+   * first. The newer half goes last, so that new evidence has time to accumulate.
    */
   private void evict(long now) {
     var oldestFirst = new ArrayList<Candidate>(store.size());
@@ -84,7 +84,8 @@ public record BoundedStore(StateStore store, StateLimit limit) {
                 .ifPresentOrElse(
                     header -> oldestFirst.add(new Candidate(key, header)), () -> store.evict(key)));
     oldestFirst.sort(Comparator.comparingLong(each -> each.header.latest()));
-    // The time of the current line alone could come from a wrong clock.
+    // Also use the 90th percentile of the stored times, because the current line's time could come
+    // from a wrong clock.
     long recent = oldestFirst.get((oldestFirst.size() - 1) * 9 / 10).header.latest();
     var target = limit.afterEviction();
     var useful = new ArrayList<Candidate>();
@@ -112,7 +113,10 @@ public record BoundedStore(StateStore store, StateLimit limit) {
         : Optional.empty();
   }
 
-  /** Keys contain text from records, which must not make a changelog record too large. */
+  /**
+   * Encodes a key, hashing it if it is long. Keys contain text from records, which must not make a
+   * changelog record too large.
+   */
   private static byte[] bytes(String key) {
     var bytes = key.getBytes(UTF_8);
     return bytes.length <= MAX_KEY_BYTES

@@ -36,7 +36,10 @@ public record Deadlines<V extends StateValue>(
     }
   }
 
-  /** Passes each value that is overdue at {@code now} to an action, which must end its deadline. */
+  /**
+   * Passes each value that is overdue at {@code now} to an action, which must clear the value's
+   * deadline.
+   */
   public void forEachOverdue(long now, Consumer<V> action) {
     if (now <= earliest()) {
       return;
@@ -64,7 +67,10 @@ public record Deadlines<V extends StateValue>(
     return store.get(EARLIEST, ValueReader::getLong).orElse(NEVER);
   }
 
-  /** It counts as the newest value and is never outdated, so a full store evicts it last. */
+  /**
+   * The stored earliest deadline. It counts as the newest value and never expires, so a full store
+   * evicts it last.
+   */
   private record Earliest(long time) implements StateValue {
 
     @Override

@@ -46,7 +46,7 @@ public record QuietTimer(long last, long lead, long firedAt) {
     return firedAt == RUNNING;
   }
 
-  /** A record with a later time fires the timer. */
+  /** The log time after which a record fires the timer; never if it has already fired. */
   public long deadline(Duration period) {
     return isRunning()
         ? LongMath.saturatedAdd(last + lead, TimeUnit.MICROSECONDS.convert(period))

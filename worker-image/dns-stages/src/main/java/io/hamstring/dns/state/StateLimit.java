@@ -6,7 +6,10 @@ import io.hamstring.stage.StateStore;
 /** How large the state of one partition may become. */
 public record StateLimit(int entries, long bytes) {
 
-  /** A worker in a pod of the default size has room for about 15 full partitions of this size. */
+  /**
+   * The default limit per partition. A worker in a default-size pod has room for about 15 full
+   * partitions.
+   */
   public static final int DEFAULT_BYTES = 4 << 20;
 
   /** A limit for values that all have about the same size. */

@@ -8,7 +8,7 @@ public interface StateValue {
   /** The time of its newest log line, in microseconds since 1970. */
   long latest();
 
-  /** For how long after that time it can affect a result. */
+  /** How long after {@link #latest} the value can still affect a result. */
   Duration retention();
 
   /** A full store keeps values with a higher priority longer. */
@@ -17,8 +17,8 @@ public interface StateValue {
   }
 
   /**
-   * The version of its layout, up to {@link BoundedStore#VERSION}. Earlier releases evict later
-   * ones.
+   * The version of the value's layout, up to {@link BoundedStore#VERSION}. A release evicts values
+   * whose version it does not know.
    */
   default int version() {
     return 1;
