@@ -50,7 +50,7 @@ final class AgedTakeover {
   void measure(int markers, int rounds) throws IOException {
     kafka.createTopic(INPUT, PARTITIONS);
     kafka.createTopic(OUTPUT, 1);
-    // It has one segment, so no compaction takes CPU time from the measurement.
+    // The changelog stays in one segment, so no compaction takes CPU time from the measurement.
     kafka.createTopic(CHANGELOG, PARTITIONS, Map.of("cleanup.policy", "compact"));
     takeOver(baseline.orElse(ours), KEYS);
     takeOver(ours, KEYS);
@@ -59,7 +59,8 @@ final class AgedTakeover {
     }
     age(markers);
     for (int round = 0; round < rounds; round++) {
-      // A baseline that knows no copies drops their marks.
+      // A baseline without state snapshots drops the snapshot position from the offset metadata, so
+      // each round after it has a first takeover again.
       if (round == 0 || baseline.isPresent()) {
         print("old changelog, first takeover of this build", ours);
       }
@@ -72,7 +73,7 @@ final class AgedTakeover {
   }
 
   private void age(int markers) {
-    // The read waits for the last markers.
+    // Reading the changelog waits until the last commit markers are written.
     kafka.read(CHANGELOG, record -> {});
     kafka.restartAround(
         data -> {
@@ -89,7 +90,10 @@ final class AgedTakeover {
                     && isCommitted());
   }
 
-  /** Most keys get no record, so that only a copy writes them again. */
+  /**
+   * Prints the time of one takeover. Most keys receive no record, so that only a state snapshot
+   * rewrites them.
+   */
   private void print(String situation, Candidate candidate) throws IOException {
     System.out.printf(Locale.ROOT, "%s: %.2f s%n", situation, takeOver(candidate, PARTITIONS));
   }

@@ -63,7 +63,9 @@ final class AvroMain implements Callable<Integer> {
     }
   }
 
-  /** The formats take turns at being first, so that a drift of the machine favours neither. */
+  /**
+   * The formats alternate in running first, so that drift in the machine's speed favors neither.
+   */
   private boolean measure(FormatRuns runs) throws IOException {
     var ratios = DoubleStream.builder();
     long memory = 0;

@@ -25,7 +25,7 @@ final class Baseline implements AutoCloseable {
   /** Adds the other build's candidate, and moves both to JVMs of their own. */
   List<Candidate> addTo(List<Candidate> candidates, Workload workload, ClientSettings clients)
       throws IOException {
-    // The input and the checks of these workloads depend on the candidate's name.
+    // Add no baseline to workloads whose input and checks depend on the candidate's name.
     if (candidates.isEmpty() || workload == Workload.MALFORMED || workload == Workload.KEYS) {
       return candidates;
     }

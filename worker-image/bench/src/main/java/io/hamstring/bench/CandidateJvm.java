@@ -24,7 +24,8 @@ final class CandidateJvm implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  // Any other request line is a Start.
+  // A request line for the child JVM. Any line other than this or {@link #STOP} is a JSON {@link
+  // Start}.
   private static final String IS_BALANCED = "is-balanced";
   private static final String STOP = "stop";
 
@@ -46,7 +47,7 @@ final class CandidateJvm implements AutoCloseable {
     requests = new PrintWriter(process.outputWriter(), true);
   }
 
-  /** This JVM's counterpart of {@code original}, under another name. */
+  /** A candidate with a new name that runs {@code original} in the separate JVM. */
   Candidate candidate(String name, Candidate original, Workload workload, ClientSettings clients) {
     return new Candidate() {
       @Override
@@ -109,7 +110,7 @@ final class CandidateJvm implements AutoCloseable {
     } catch (IOException | RuntimeException | LinkageError failure) {
       LoggerFactory.getLogger(CandidateJvm.class).error("the candidate failed", failure);
     }
-    // A failed candidate can leave threads running.
+    // Exit explicitly, because a failed candidate can leave threads running.
     System.exit(1);
   }
 
@@ -128,7 +129,7 @@ final class CandidateJvm implements AutoCloseable {
 
   private static RunningTask start(Start request) throws IOException {
     var candidates = Candidates.of(request.workload, request.clients);
-    // No run pays for the garbage of the previous one.
+    // Collect now, so that this run does not pay for the previous run's garbage.
     System.gc();
     return candidates.select(List.of(request.candidate)).get(0).start(request.task);
   }

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 record Candidates(List<Candidate> standard, List<Candidate> optional) {
 
   /**
-   * The default of the worker, of Streams with {@code exactly_once_v2}, and of parallel-consumer.
+   * The default commit interval of the worker, of Streams with {@code exactly_once_v2}, and of
+   * parallel-consumer.
    */
   private static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);
 
@@ -80,7 +81,7 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return Stream.concat(standard.stream(), optional.stream());
   }
 
-  /** Those with these names, or the standard ones if there are no names. */
+  /** The candidates with these names, or the standard ones if no names are given. */
   List<Candidate> select(Collection<String> names) {
     return names.isEmpty() ? standard : all().filter(one -> names.contains(one.name())).toList();
   }
@@ -95,7 +96,10 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return new Candidates(standard, optional);
   }
 
-  /** One thread is enough at this rate, and more threads of Streams would commit more often. */
+  /**
+   * The latency candidates, with both commit intervals. One thread is enough at this rate, and
+   * Streams would commit more often with more threads.
+   */
   private static Candidates withBothIntervals(ClientSettings clients) {
     var oneThread = StreamsCandidate.PREFIX + 1;
     var usual = transforming(clients);
@@ -122,7 +126,10 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     return new Candidates(Stream.concat(standard.stream(), Stream.of(another)).toList(), optional);
   }
 
-  /** The same, but the loops that set the limit run by default. */
+  /**
+   * A copy in which the bare transactional loops, which mark the upper limit of throughput, run by
+   * default.
+   */
   private Candidates withBareLoops() {
     Predicate<Candidate> runs =
         one -> standard.contains(one) || one.name().startsWith(PlainLoop.SERIAL_100);
@@ -154,13 +161,16 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                 clients)));
   }
 
-  /** Its threads also wait until their outputs are written, so it is faster with more threads. */
+  /**
+   * A parallel-consumer candidate. Its threads also wait until their outputs are written, so it is
+   * faster with more threads.
+   */
   private static Candidate parallelConsumer(
       String name, int threads, SlowService service, ClientSettings clients) {
     return new ParallelConsumerCandidate(name, service::call, threads, COMMIT_INTERVAL, clients);
   }
 
-  /** One thread, two, and one for each core that can have a partition. */
+  /** The thread counts to compare: one, two, and one per core up to the number of partitions. */
   private static IntStream threadCounts() {
     int cores = Math.min(Runtime.getRuntime().availableProcessors(), Input.PARTITIONS);
     return IntStream.of(1, 2, cores).distinct();

@@ -26,9 +26,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * A distant worker of a stateless stage repeatedly takes over the partitions of a member that
- * leaves. A takeover lasts from the assignment until each new partition's first record is
- * processed. The output is checked at the end.
+ * Measures how a stateless worker with high network latency repeatedly takes over the partitions of
+ * a member that leaves. A takeover lasts from the assignment until each new partition's first
+ * record is processed. The output is checked at the end.
  */
 final class DistantTakeover {
 
@@ -41,7 +41,7 @@ final class DistantTakeover {
   private final String input;
   private final String output;
 
-  /** When the distant worker has processed records, for each partition. */
+  /** For each partition, the times at which the distant worker processed a record. */
   private final List<? extends NavigableSet<Instant>> calls =
       Stream.generate(ConcurrentSkipListSet<Instant>::new).limit(PARTITIONS).toList();
 
@@ -98,7 +98,10 @@ final class DistantTakeover {
         && partitions.stream().allMatch(partition -> partition.committed() >= 0);
   }
 
-  /** Empty until the worker has processed a record of each partition since its assignment. */
+  /**
+   * The takeover time; empty until the worker has processed a record of each partition since its
+   * assignment.
+   */
   private Optional<Duration> takeoverTime(ExactlyOnceProcessor distant, Instant leftAt) {
     var partitions = distant.report().partitions();
     if (partitions.size() < PARTITIONS

@@ -24,7 +24,10 @@ record Estimate(double median, double low, double high) {
         : new Estimate(median, sorted[rank - 1], sorted[count - rank]);
   }
 
-  /** Each round is below the true median with probability 1/2, so their number is binomial. */
+  /**
+   * The rank of the interval's bounds among the sorted rounds; 0 if there is no interval. Each
+   * round is below the true median with probability 1/2, so the number of such rounds is binomial.
+   */
   private static int rankOfBounds(int count) {
     int rank = 0;
     double exactly = Math.pow(0.5, count);

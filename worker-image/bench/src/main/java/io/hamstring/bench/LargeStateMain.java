@@ -60,7 +60,7 @@ final class LargeStateMain implements Callable<Integer> {
     }
     var builds = builds();
     var folder = Files.createTempDirectory("hamstring-deduplicate");
-    // Compaction would change the changelog between the builds' turns.
+    // Suppress compaction, which would change the changelog between the builds' runs.
     var options =
         BrokerOptions.forTests(folder.resolve("broker")).with("log.cleaner.backoff.ms", "86400000");
     try (var kafka = BenchBroker.start(options)) {

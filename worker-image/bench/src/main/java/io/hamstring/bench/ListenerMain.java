@@ -56,7 +56,7 @@ final class ListenerMain implements Callable<Integer> {
     return true;
   }
 
-  /** The candidates take turns at being first. */
+  /** Runs one round and returns its ratio. The candidates alternate in running first. */
   private static double round(ListenerRuns runs, int number) throws IOException {
     double sink;
     double listener;

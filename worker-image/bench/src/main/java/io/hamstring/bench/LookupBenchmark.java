@@ -39,7 +39,7 @@ record LookupBenchmark(
 
   private static final Input ORDERS = Input.ofOrders(100_000);
 
-  /** More than any candidate has processed, so that the input is always long enough. */
+  /** A rate that no candidate has reached, used to size the input so that it never runs out. */
   private static final double MAX_ORDERS_PER_SECOND = 200_000;
 
   private static final int LOAD_ROUNDS = 3;
@@ -75,7 +75,10 @@ record LookupBenchmark(
     }
   }
 
-  /** A table of one row shows the cost of a start that does not depend on the table. */
+  /**
+   * Measures the startup time and heap for several table sizes. The one-row table shows the fixed
+   * startup cost.
+   */
   void load() throws IOException {
     var measurement = new TableLoadMeasurement(broker, folder, ORDERS);
     var runner =

@@ -23,7 +23,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class LookupMain implements Callable<Integer> {
 
-  /** Ten times as many rows must fit into a quarter of the heap that {@code run.sh} sets. */
+  /**
+   * The limit for {@code --rows}. Ten times as many rows must fit into a quarter of the heap that
+   * {@code run.sh} sets.
+   */
   private static final int MAX_ROWS = 100_000;
 
   private static final Duration WINDOW = Duration.ofSeconds(2);
@@ -72,7 +75,10 @@ final class LookupMain implements Callable<Integer> {
     }
   }
 
-  /** A run of few rounds only shows that the benchmark works, so its warm-up is short too. */
+  /**
+   * The schedule. With few rounds, a run only checks that the benchmark works, so its warm-up is
+   * shortened too.
+   */
   private Schedule schedule() {
     int preliminary = Math.min(MAX_PRELIMINARY_ROUNDS, rounds);
     return new Schedule(

@@ -88,7 +88,8 @@ final class NewWorkerMain implements Callable<Integer> {
         "--rate times the highest of --ages must be at most " + MAX_EVENTS);
     var builds = builds();
     var folder = Files.createTempDirectory("hamstring-new-worker");
-    // This broker has no optimizing compiler, which would compete with those of the workers.
+    // This broker runs without the optimizing JIT compiler, which would compete with the workers'
+    // compilers for CPU.
     try (var kafka = BenchBroker.start(BrokerOptions.withDefaults(folder.resolve("broker")))) {
       var runs = new NewWorkerRuns(kafka, folder);
       if (parts.contains(Part.TRAFFIC)) {
@@ -109,7 +110,7 @@ final class NewWorkerMain implements Callable<Integer> {
     }
   }
 
-  /** The first is the one that the others are compared with. */
+  /** The builds to measure. The first is the reference for the others. */
   private List<Build> builds() {
     var builds = new ArrayList<Build>();
     try {

@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The first phase of a workload, which finds each peer's best settings in short turns. The rounds
- * that count then have few candidates, so the machine's speed changes less within one round.
+ * The first phase of a workload, which finds each peer's best settings in short runs. The measured
+ * rounds then have few candidates, so the machine's speed changes less within one round.
  *
  * @param ratiosOf compares our runs with the best peers of these rounds
  */
 record PeerChoice<R>(RoundRunner<R> runner, Function<List<List<R>>, List<Ratio>> ratiosOf) {
 
-  /** Our candidates, and the peers with which a ratio compares them. Without a ratio, all stay. */
+  /**
+   * Returns our candidates and the best peers, which are those that a ratio refers to. If no ratio
+   * refers to a peer, all entries are kept.
+   */
   List<Entry<R>> choose(List<Entry<R>> entries, Schedule schedule) throws IOException {
     if (schedule.choiceRounds() == 0 || entries.stream().noneMatch(PeerChoice::isPeer)) {
       return entries;

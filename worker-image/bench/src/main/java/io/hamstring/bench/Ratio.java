@@ -15,10 +15,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * A figure of ours divided by that of the best peer or of another build in the same round, or by
- * the limit of the called service.
+ * One of our figures divided by that of the best peer or of another build in the same round, or by
+ * the throughput limit of the called service.
  *
- * @param reference what it is divided by
+ * @param reference the name of the divisor
  */
 record Ratio(String name, Estimate estimate, String reference, Goal goal) {
 
@@ -50,7 +50,10 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
     }
   }
 
-  /** A goal is met or missed only if the whole interval says so. */
+  /**
+   * Whether the goal is met, missed or undecided. It is decided only if the whole confidence
+   * interval is on one side of the bound.
+   */
   String verdict() {
     if (!estimate.hasInterval() || goal.isMetBy(estimate.low()) != goal.isMetBy(estimate.high())) {
       return "undecided";
@@ -128,7 +131,10 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
     };
   }
 
-  /** Both sides have equal threads. The collector is compared with that of the fastest Streams. */
+  /**
+   * The ratios for the orders workload, with equal thread counts on both sides. GC pauses are
+   * compared with those of the fastest Streams configuration.
+   */
   private static Stream<Ratio> ofOrders(WorkloadResult result) {
     var runs = result.statistics();
     var ours = LibraryCandidate.TWO_THREADS;
@@ -150,7 +156,10 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
         .flatMap(ratios -> ratios);
   }
 
-  /** The fastest Streams need not be the one with the least CPU time. */
+  /**
+   * The ratios for the stateful workload. CPU time is compared with the cheapest Streams
+   * configuration, which is not necessarily the fastest.
+   */
   private static Stream<Ratio> ofCounts(WorkloadResult result) {
     return Stream.concat(
         toStreams("stateful/streams", result, 1.3),
@@ -218,7 +227,10 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
         .flatMap(ratios -> ratios);
   }
 
-  /** A lower latency is easy with more transactions, so both are compared with the same Streams. */
+  /**
+   * Compares both latency and transaction rate with the same Streams configuration, because more
+   * transactions easily lower the latency.
+   */
   private static Stream<Ratio> toStreams(Rounds<Latency> runs, String prefix) {
     var ours = prefix + LibraryCandidate.DEFAULT;
     return runs.best(prefix + StreamsCandidate.PREFIX, run -> -run.p50()).stream()

@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures how long a new member needs on a slow network until it has restored one key in each of
- * many partitions, and has committed a record of each. Both builds continue the same counts.
+ * Measures how long a new member on a slow network takes to restore one key in each of many
+ * partitions, and to commit a record of each. Both builds continue the same counts.
  */
 @Command(
     name = "restore",

@@ -35,7 +35,7 @@ record RoundRunner<R>(
     return run(entries, schedule, "");
   }
 
-  /** The same, with a note after each printed result. */
+  /** Returns the runs of each round after the warm-up, and prints a note after each result. */
   List<List<R>> run(List<Entry<R>> entries, Schedule schedule, String note) throws IOException {
     var order = new ArrayList<>(entries);
     var warmUp = new WarmUp(schedule.warmUpRounds());
@@ -54,7 +54,8 @@ record RoundRunner<R>(
                         Map.Entry::getKey, run -> speed.applyAsDouble(run.getValue()))),
             (double) (compilingNanos() - compiledBefore) / (System.nanoTime() - startedAt));
       }
-      // Neighbours stay neighbours, and a drift of the machine favours neither of them.
+      // Reversing keeps adjacent candidates adjacent, and drift in the machine's speed favors
+      // neither of them.
       Collections.reverse(order);
     }
     return rounds;

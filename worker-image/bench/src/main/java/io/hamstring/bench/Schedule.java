@@ -13,22 +13,28 @@ import java.time.Duration;
 record Schedule(
     int choiceRounds, WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duration window) {
 
-  /** The median of three leaves out the round of a cold JVM. */
+  /** Three rounds, so that their median excludes the round with a cold JVM. */
   private static final int CHOICE_ROUNDS = 3;
 
   private static final Duration CHOICE_WINDOW = Duration.ofSeconds(1);
   private static final Duration FIRST_COMMITS = Duration.ofMillis(300);
   private static final Duration STEADY_STATE = Duration.ofSeconds(1);
 
-  /** The worker of a sidecar is a new JVM in each run. */
+  /** The warm-up for sidecar workloads, whose worker is a new JVM in each run. */
   private static final Duration NEW_JVM = Duration.ofSeconds(25);
 
-  /** Two such workers that are compared with each other need not be fully compiled. */
+  /**
+   * A shorter warm-up for comparing two new worker JVMs with each other, which need not be fully
+   * compiled.
+   */
   private static final Duration NEW_JVMS_OF_EQUALS = Duration.ofSeconds(10);
 
   private static final WarmUp.Length UNTIL_STEADY = new WarmUp.Length(2, 4);
 
-  /** The first workload also compiles the code that all of them share. */
+  /**
+   * A longer warm-up for the first workload, which also JIT-compiles the code that all workloads
+   * share.
+   */
   private static final WarmUp.Length OF_FIRST_WORKLOAD = new WarmUp.Length(2, 8);
 
   /** Workloads that wait for a service vary less, so they have fewer rounds with longer windows. */

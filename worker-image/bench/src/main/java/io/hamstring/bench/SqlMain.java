@@ -33,7 +33,10 @@ final class SqlMain implements Callable<Integer> {
   private static final int WARM_UP_ROUNDS = 3;
   private static final int MIN_RECORDS = 10_000;
 
-  /** The statement is prepared for each batch, once, never, or joined for several records. */
+  /**
+   * The JDBC URL options to compare. In order, the statement is prepared for each batch, once, or
+   * never, or is rewritten to insert several records.
+   */
   private static final List<String> URL_OPTIONS =
       List.of(
           "",
@@ -79,7 +82,7 @@ final class SqlMain implements Callable<Integer> {
     return withServers(records, batchSize, this::measure);
   }
 
-  /** Returns whether its checks have passed. */
+  /** A measurement that returns whether its checks passed. */
   interface Measurement {
     boolean run(SqlRuns runs) throws IOException, SQLException;
   }
@@ -136,7 +139,10 @@ final class SqlMain implements Callable<Integer> {
     return memory <= POD_MEBIBYTES;
   }
 
-  /** The candidates take turns at being first, so that a drift of the machine favours neither. */
+  /**
+   * Runs one round. The candidates alternate in running first, so that drift in the machine's speed
+   * favors neither.
+   */
   private Round round(SqlRuns runs, ClientSettings clients, int number, int sinkBatchSize)
       throws IOException, SQLException {
     SqlRuns.Speed equal;
@@ -165,7 +171,7 @@ final class SqlMain implements Callable<Integer> {
         speed.rowsPerBatch());
   }
 
-  /** The first pass warms up. */
+  /** Prints the built-in stage's speed with each of the URL options, after a warm-up pass. */
   private static void compareOptions(SqlRuns runs) throws IOException {
     for (int pass = 0; pass < 2; pass++) {
       for (int i = 0; i < URL_OPTIONS.size(); i++) {

@@ -131,7 +131,7 @@ final class StateTakeoverMain implements Callable<Integer> {
     }
   }
 
-  /** What compaction leaves of keys that have expired within the last day. */
+  /** Writes the tombstones that compaction retains for keys that expired within the last day. */
   private void writeTombstones() {
     var changelog = ChangelogTopics.name("stateful", "in");
     kafka.write(

@@ -9,7 +9,10 @@ import java.util.Map;
  */
 final class WarmUp {
 
-  /** Smaller gains cannot be told from noise. */
+  /**
+   * The speedup factor above which a candidate is still warming up. Smaller gains are
+   * indistinguishable from noise.
+   */
   private static final double CLEAR_GAIN = 1.1;
 
   private static final double MAX_COMPILING_SHARE = 0.1;

@@ -30,7 +30,10 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
           ".*(fetch|buffer|batch|linger|backoff|compression|partitioner|flight|crcs|heartbeat).*"
               + "|max\\.poll\\.records|enable\\.metrics\\.push");
 
-  /** The settings of each client, by a setting that only this kind of client has. */
+  /**
+   * The observed settings of the consumer and the producer, keyed by a setting that only that kind
+   * of client has.
+   */
   private static final Map<String, Map<String, String>> OBSERVED = new ConcurrentHashMap<>();
 
   /** Starts a processor with default settings on an empty topic, and reads those of its clients. */
@@ -81,7 +84,7 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
     return properties;
   }
 
-  /** A client passes its settings to each of its metrics reporters. */
+  /** A metrics reporter that captures a client's settings, which Kafka passes to each reporter. */
   public static final class Observer implements MetricsReporter {
 
     @Override
@@ -93,7 +96,7 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
               relevant.put(name, value.toString());
             }
           });
-      // The default of the recovery core, which this reporter has replaced.
+      // Restore the recovery core's default, which this reporter replaced.
       relevant.put(REPORTERS, "");
       for (var kind : List.of(GROUP_ID, TRANSACTIONAL_ID)) {
         if (settings.containsKey(kind)) {

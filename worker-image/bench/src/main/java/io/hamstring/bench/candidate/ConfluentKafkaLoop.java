@@ -14,7 +14,7 @@ public record ConfluentKafkaLoop(Duration commitInterval) implements Candidate {
   private static final String SCRIPT = "confluent_loop.py";
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
-  /** There is no JIT compiler to wait for, only the initial prefetch. */
+  /** A short warm-up, because Python has no JIT compiler to wait for, only the initial prefetch. */
   private static final Duration WARM_UP = Duration.ofSeconds(2);
 
   public static boolean isInstalled() throws IOException {

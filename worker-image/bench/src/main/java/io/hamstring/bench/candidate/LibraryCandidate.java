@@ -24,7 +24,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
   public static final String MALFORMED = "malformed";
   public static final String CLEAN = "clean";
 
-  /** The names of candidates that commit every 10 ms begin with it. */
+  /** The name prefix of candidates that commit every 10 ms. */
   public static final String FAST = "10ms-";
 
   /** Starts a processor whose topics are set. */
@@ -71,7 +71,9 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
     return counting((value, count) -> count);
   }
 
-  /** The same, with an output that is made from the record's value and the count. */
+  /**
+   * Counts the records of each key, and computes the output from the record's value and the count.
+   */
   public static LibraryCandidate counting(BinaryOperator<byte[]> result) {
     return new LibraryCandidate(
         DEFAULT,
@@ -84,7 +86,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
                 }));
   }
 
-  /** A processor that runs on the thread of the loop. Stages of users must not do this. */
+  /** A processor that runs on the poll loop's thread, which user stages must not do. */
   public static Candidate nonBlocking() {
     return new LibraryCandidate(
         CORE,

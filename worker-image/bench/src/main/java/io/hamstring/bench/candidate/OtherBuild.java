@@ -106,7 +106,10 @@ public final class OtherBuild {
     }
   }
 
-  /** Hides our library and the one class that calls it, so that a child loads its own. */
+  /**
+   * Hides this build's library and {@link LibraryCandidate}, so that a child class loader loads its
+   * own copies.
+   */
   private static final class WithoutLibrary extends ClassLoader {
 
     WithoutLibrary() {

@@ -29,7 +29,10 @@ public record ParallelConsumerCandidate(
     ClientSettings clients)
     implements Candidate {
 
-  /** It notes finished records after the committed offset in the offset's metadata. */
+  /**
+   * True, because parallel-consumer stores completed records beyond the committed offset in the
+   * offset metadata.
+   */
   @Override
   public boolean commitsLaterOutputs() {
     return true;
@@ -37,7 +40,7 @@ public record ParallelConsumerCandidate(
 
   @Override
   public RunningTask start(CopyTask task) {
-    // It compares keys with equals, so they cannot be arrays.
+    // Keys are Bytes rather than arrays, because parallel-consumer compares them with equals.
     var options =
         ParallelConsumerOptions.<Bytes, byte[]>builder()
             .consumer(

@@ -36,7 +36,7 @@ public record PlainLoop(
     ClientSettings clients)
     implements Candidate {
 
-  /** The names of the fastest transactional loops begin with it. */
+  /** The name prefix of the fastest transactional loops. */
   public static final String SERIAL_100 = "serial100";
 
   private static final Duration COMMIT_INTERVAL = Duration.ofMillis(100);

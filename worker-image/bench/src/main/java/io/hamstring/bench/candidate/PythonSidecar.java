@@ -50,7 +50,7 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
   private static final String SCRIPT = "stages.py";
   private static final int RECORDS_IN_MEMORY = 4_000;
 
-  /** Python needs more time for each record of a smaller or a larger request. */
+  /** The number of records per request at which Python spends the least time per record. */
   private static final int FASTEST_REQUEST_SIZE = 200;
 
   /** The functions in {@code stages.py}. */
@@ -60,7 +60,7 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
     ENRICH
   }
 
-  /** With the worker of this build. */
+  /** A candidate that uses this build's worker. */
   public PythonSidecar(String name, Stage stage) {
     this(name, stage, ThisBuild.checkout(), WorkerJvm.DEFAULT_POD);
   }
@@ -170,7 +170,7 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
     return ChildProcess.start(command);
   }
 
-  /** In a pipeline, the operator does this. */
+  /** Creates the changelog topic, as the operator does in a pipeline. */
   private static void createChangelog(CopyTask task) {
     var name = ChangelogTopics.name(task.group(), task.inputTopic());
     var topic =

@@ -23,7 +23,7 @@ public record StreamsCandidate(
     String name, int threads, Duration commitInterval, Step step, ClientSettings clients)
     implements Candidate {
 
-  /** The name of each such candidate begins with it. */
+  /** The name prefix of all Streams candidates. */
   public static final String PREFIX = "streams";
 
   private static final String STORE = "counts";
@@ -109,7 +109,7 @@ public record StreamsCandidate(
     properties.put(StreamsConfig.METRIC_REPORTER_CLASSES_CONFIG, "");
     clients.consumer().forEach((n, v) -> properties.put(StreamsConfig.mainConsumerPrefix(n), v));
     clients.producer().forEach((n, v) -> properties.put(StreamsConfig.producerPrefix(n), v));
-    // Streams needs this one as a boolean, and passes it on to its clients.
+    // Streams requires this setting as a top-level boolean, and passes it on to its clients.
     var push = StreamsConfig.ENABLE_METRICS_PUSH_CONFIG;
     properties.remove(StreamsConfig.mainConsumerPrefix(push));
     properties.remove(StreamsConfig.producerPrefix(push));

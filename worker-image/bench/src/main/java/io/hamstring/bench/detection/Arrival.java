@@ -12,8 +12,8 @@ enum Arrival {
   /** In the order of their times. */
   SORTED,
   /**
-   * A producer without keys fills one of six partitions after the other, and they are read with
-   * delays from 0 to 15 minutes.
+   * A producer without keys fills six partitions in turn, and the partitions are read with delays
+   * from 0 to 15 minutes.
    */
   SIX_PARTITIONS,
   /** A second sensor, whose clock is ten minutes ahead, also logs half of the queries. */
@@ -23,7 +23,7 @@ enum Arrival {
 
   private static final int PARTITIONS = 6;
 
-  /** About as many lines fit into a producer's batch of 16 KiB. */
+  /** Roughly the number of lines that fit into a 16 KiB producer batch. */
   private static final int LINES_PER_PARTITION = 40;
 
   private static final long DELAY_PER_PARTITION = Duration.ofMinutes(3).toMillis();

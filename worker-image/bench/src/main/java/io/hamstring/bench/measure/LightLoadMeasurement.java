@@ -33,6 +33,8 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /**
+   * The result of one run.
+   *
    * @param medianMillis from when an order is due until a {@code read_committed} consumer has its
    *     output
    * @param cores the CPU time of the candidate's threads per second

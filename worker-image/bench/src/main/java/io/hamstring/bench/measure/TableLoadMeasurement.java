@@ -15,6 +15,8 @@ public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input)
   private static final int ORDERS = 60;
 
   /**
+   * The result of one run.
+   *
    * @param seconds from the start until the first orders are committed
    * @param heapBytes live objects that the candidate has added, including its Kafka clients
    */

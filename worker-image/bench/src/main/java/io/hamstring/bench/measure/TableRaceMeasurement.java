@@ -41,7 +41,8 @@ public record TableRaceMeasurement(
       for (int number = 0; number < merchants.rows(); number++) {
         write(rows, merchants.rowFor(number), isTransactional);
         write(orders, input.record(topic, number), false);
-        // A candidate that is still starting would find all earlier rows.
+        // Wait for the first commit, because a candidate that is still starting would load all
+        // earlier rows.
         if (number == 0) {
           awaitCommits(runs, 1);
         }

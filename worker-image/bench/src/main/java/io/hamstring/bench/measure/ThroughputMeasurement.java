@@ -16,13 +16,16 @@ import java.util.function.LongSupplier;
 /** Writes a backlog once, and measures how fast each candidate processes it. */
 public final class ThroughputMeasurement implements AutoCloseable {
 
-  /** For the records before the first commit is seen. */
+  /**
+   * Extra time for which the backlog must last, to cover the records processed before the first
+   * commit is seen.
+   */
   private static final Duration START = Duration.ofMillis(400);
 
   /** Above this rate, a reader of the output would take CPU time from the candidate. */
   private static final double MAX_READ_RATE = 20_000;
 
-  /** The offset at the start, and two commits. */
+  /** The minimum number of samples: the offset at the start, and two commits. */
   private static final int MIN_SAMPLES = 3;
 
   private static final Duration MAX_EXTENSION = Duration.ofSeconds(30);
@@ -35,7 +38,9 @@ public final class ThroughputMeasurement implements AutoCloseable {
   private final String topic;
 
   /**
-   * @param maxRate more records per second than any candidate processes
+   * Writes the backlog.
+   *
+   * @param maxRate a rate in records per second that no candidate reaches
    * @param warmUp time from the first commit of a run to its window
    */
   public ThroughputMeasurement(
@@ -77,7 +82,10 @@ public final class ThroughputMeasurement implements AutoCloseable {
     return result;
   }
 
-  /** Unlike the offsets, the outputs also show what a candidate has committed out of order. */
+  /**
+   * Measures progress by counting outputs, which unlike offsets also include records that a
+   * candidate committed out of order.
+   */
   private Throughput measureOutputs(CandidateRun run, double startSeconds, Duration window) {
     var outputs = new AtomicLong();
     try (var reader = broker.reader(run.task().outputTopic(), Duration.ofMillis(100))) {
@@ -115,8 +123,8 @@ public final class ThroughputMeasurement implements AutoCloseable {
   record Sample(long nanos, long records) {}
 
   /**
-   * Notes each change until the time is over or the whole input is committed. The time is extended
-   * for a candidate that commits too rarely.
+   * Samples each change in progress until the time is over or the whole input is committed. The
+   * time is extended for a candidate that commits too rarely.
    */
   private List<Sample> watch(LongSupplier progress, Duration time, int minSamples) {
     var samples = new ArrayList<Sample>();

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 /** Measures workers from their start, and verifies their output. */
 public record NewWorkerRuns(BenchBroker kafka, Path folder) {
 
-  /** With this many copies of each event, a default pod holds the IDs of a large backlog. */
+  /**
+   * How often each event is repeated in the backlog, so that the IDs of a large backlog fit into a
+   * default pod.
+   */
   public static final int COPIES_IN_BACKLOG = 10;
 
   /** A worker image that is measured. */
@@ -62,7 +65,9 @@ public record NewWorkerRuns(BenchBroker kafka, Path folder) {
     }
   }
 
-  /** Returns a topic with this many records, which must be a multiple of the copies. */
+  /**
+   * Returns a topic with this many records, which must be a multiple of {@link #COPIES_IN_BACKLOG}.
+   */
   public String writeBacklog(int records) {
     var input = kafka.newTopic("events", EventStage.PARTITIONS);
     kafka.write(records, record -> EventStage.event(input, record / COPIES_IN_BACKLOG));

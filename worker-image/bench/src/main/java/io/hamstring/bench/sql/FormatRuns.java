@@ -34,7 +34,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Copies the same payments into a table, from JSON or from Avro, with the built-in stage in a
- * default pod. A worker asks for a schema once, so a fixed answer stands in for the registry.
+ * default pod. A worker fetches a schema only once, so a stub with a fixed response replaces the
+ * registry.
  */
 public final class FormatRuns implements AutoCloseable {
 
@@ -65,7 +66,7 @@ public final class FormatRuns implements AutoCloseable {
     AVRO
   }
 
-  /** The speed after the first third of the records, and the most memory of the worker. */
+  /** The speed after the first third of the records, and the worker's peak memory. */
   public record Run(double rowsPerSecond, long mebibytes) {}
 
   private record Progress(long committed, long nanos) {}

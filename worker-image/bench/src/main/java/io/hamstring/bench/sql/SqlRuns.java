@@ -52,7 +52,7 @@ public record SqlRuns(
   private static final int PARTITIONS = 6;
   static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  /** The result of a run. Two are comparable if their batches have about the same size. */
+  /** The result of a run. Two results are comparable if their batches have about the same size. */
   public record Speed(double rowsPerSecond, int rowsPerBatch) {}
 
   /** Creates the table and the backlog, whose values have about 100 bytes. */
@@ -98,7 +98,7 @@ public record SqlRuns(
       connection.setAutoCommit(false);
       consumer.subscribe(List.of(TOPIC));
       while (!inserts.isDone()) {
-        // Like the sink, it writes one partition in each transaction.
+        // Like the sink, write one partition per transaction.
         for (var batch : batches.add(consumer.poll(Duration.ofMillis(100)))) {
           inserts.insert(batch, connection);
           connection.commit();
@@ -163,7 +163,7 @@ public record SqlRuns(
     return StageSettings.stage(StageType.SQL, group, TOPIC, config, List.of());
   }
 
-  /** The most memory of a worker in a default pod that runs the built-in stage, in MiB. */
+  /** The peak memory of a worker in a default pod that runs the built-in stage, in MiB. */
   public long builtInStageMemory(String group) throws IOException {
     var stage = stage(group, "");
     try (var worker =

@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * Inserts values in JDBC batches, for both candidates. It measures from the end of the first tenth
- * of the rows, so that joining the group does not count. One thread writes; any thread may ask.
+ * of the rows, so that joining the group does not count. One thread writes, and any thread can read
+ * the result.
  */
 final class TimedInserts implements JdbcBatchWriter {
 
@@ -59,7 +60,7 @@ final class TimedInserts implements JdbcBatchWriter {
     return !Double.isNaN(rowsPerSecond);
   }
 
-  /** Valid when it {@link #isDone}. */
+  /** The measured speed, valid once {@link #isDone} returns true. */
   SqlRuns.Speed speed() {
     return new SqlRuns.Speed(rowsPerSecond, (rows - rowsAtStart) / (batches - batchesAtStart));
   }

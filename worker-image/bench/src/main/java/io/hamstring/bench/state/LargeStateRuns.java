@@ -21,7 +21,7 @@ public final class LargeStateRuns {
   private static final int POD_GIB = 4;
   private static final int CAPACITY_POD_GIB = 2;
 
-  /** More than half of the heap of that pod can store. */
+  /** More events than fit into half of the heap of the capacity pod. */
   private static final int CAPACITY_EVENTS = 4_100_000;
 
   private final BenchBroker kafka;
@@ -30,7 +30,7 @@ public final class LargeStateRuns {
   private final int keys;
   private final Map<Integer, DeduplicationStage> filledBySize = new HashMap<>();
 
-  /** The first build writes the state that all builds restore and rewind. */
+  /** Creates the runs. The first build writes the state that all builds restore and rewind. */
   public LargeStateRuns(BenchBroker kafka, Path folder, List<Build> builds, int keys) {
     this.kafka = kafka;
     this.folder = folder;

@@ -78,8 +78,9 @@ public final class BenchBroker implements AutoCloseable {
   }
 
   /**
-   * Also waits until the broker leads all partitions. If it rejects the first batch of a producer
-   * but accepts the second, the producer repeats the first one until its delivery times out.
+   * Creates a topic, and waits until the broker leads all partitions. Otherwise the broker could
+   * reject a producer's first batch but accept the second, and the producer would retry the first
+   * until its delivery timeout.
    */
   public void createTopic(String name, int partitions, Map<String, String> config) {
     var topic = new NewTopic(name, partitions, (short) 1).configs(config);

@@ -9,12 +9,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
-/** Ages a log with what compaction leaves of transactions. Real commits would take hours. */
+/**
+ * Simulates an old log by appending commit markers, which is what compaction leaves of
+ * transactions. Real commits would take hours.
+ */
 public final class CommitMarkers {
 
   private static final int MARKER_BYTES = 78;
 
-  /** A batch begins with its offset and its length, which its checksum does not cover. */
+  /**
+   * The size of the base offset and length at the start of a record batch, which its checksum does
+   * not cover.
+   */
   private static final int PREFIX_BYTES = Long.BYTES + Integer.BYTES;
 
   private CommitMarkers() {}

@@ -94,7 +94,10 @@ public final class StageSettings {
         false);
   }
 
-  /** A built-in stage for {@link InputBatches}. Its caller only passes on the state it returns. */
+  /**
+   * A built-in stage for {@link InputBatches}. The cast is safe because callers only pass back the
+   * state that the stage returned.
+   */
   @SuppressWarnings("unchecked")
   public static StageProcessor<Object> processor(
       StageType type, Map<String, Object> config, Output... outputs) {

@@ -82,7 +82,7 @@ public final class WorkerProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /** The most resident memory since its start, including mapped files. Needs Linux. */
+  /** The worker's peak resident memory, including mapped files. Needs Linux. */
   public long peakResidentKibibytes() throws IOException {
     return Files.readAllLines(Path.of("/proc", String.valueOf(pid()), "status")).stream()
         .filter(line -> line.startsWith("VmHWM:"))

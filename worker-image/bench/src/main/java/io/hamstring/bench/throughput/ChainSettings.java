@@ -5,7 +5,7 @@ import io.hamstring.bench.support.WorkerJvm;
 /**
  * The workers that are measured, and their settings.
  *
- * @param label begins the names of their figures
+ * @param label the prefix for the names of their figures
  * @param batchTimeout how long the collector collects lines
  */
 record ChainSettings(String label, WorkerJvm jvm, Tuning tuning, String batchTimeout) {

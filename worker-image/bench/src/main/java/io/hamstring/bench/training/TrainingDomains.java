@@ -31,6 +31,8 @@ final class TrainingDomains {
   private TrainingDomains() {}
 
   /**
+   * Splits a name; empty if it has only one label or an excluded top-level domain.
+   *
    * @param name in lower case
    */
   static Optional<RegisteredDomain> of(String name) {

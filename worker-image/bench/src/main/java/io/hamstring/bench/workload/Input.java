@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * The input records of a workload. Each follows from its partition and offset, so that outputs can
- * be checked without a copy of the input.
+ * The input records of a workload. Each record is derived from its partition and offset, so that
+ * outputs can be checked without a copy of the input.
  *
  * @param valueSize in bytes
  * @param keys number of different keys, which appear in random order; 0 for records without a key
@@ -20,10 +20,10 @@ public record Input(int valueSize, int keys, boolean hasOrders) {
 
   public static final int PARTITIONS = 6;
 
-  /** A value begins with its position. */
+  /** The minimum value size, because a value begins with its partition and offset. */
   public static final int MIN_VALUE_SIZE = 2 * Integer.BYTES;
 
-  /** Real keys often begin alike, which makes them harder to tell apart. */
+  /** A common key prefix, because real keys often share one, which makes them harder to compare. */
   private static final String KEY_PREFIX = "customer-";
 
   public Input(int valueSize, int keys) {
@@ -48,7 +48,7 @@ public record Input(int valueSize, int keys, boolean hasOrders) {
       return new Position(content.getInt(), content.getInt());
     }
 
-    /** Whether the workload with malformed records cannot parse it. */
+    /** Whether this record is unparsable in the workload with malformed records. */
     boolean isMalformed() {
       return offset % 100 == 99;
     }

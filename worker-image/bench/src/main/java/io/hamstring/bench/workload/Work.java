@@ -18,7 +18,10 @@ public final class Work {
     return result;
   }
 
-  /** Parses a number first. If some records are malformed, that throws for one in a hundred. */
+  /**
+   * Parses a number, and then transforms the value. With {@code areSomeMalformed}, parsing throws
+   * for one record in a hundred.
+   */
   public static byte[] parseAndTransform(byte[] value, boolean areSomeMalformed) {
     var field = Input.Position.in(value).isMalformed() && areSomeMalformed ? "-" : "1";
     return Long.parseLong(field) > 0 ? transform(value) : value;

@@ -3,7 +3,10 @@ package org.apache.kafka.common.utils;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** Another moved class that parallel-consumer needs; see {@link CloseableIterator}. */
+/**
+ * A class that kafka-clients has moved, and that parallel-consumer still requires; see {@link
+ * CloseableIterator}.
+ */
 public final class ByteBufferInputStream extends InputStream {
 
   private final ByteBuffer source;
