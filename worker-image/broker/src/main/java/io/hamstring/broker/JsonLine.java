@@ -12,10 +12,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads a line that must be one JSON object, and names the usual mistakes. */
+/** Reads a line that must be one JSON object, and diagnoses common mistakes. */
 final class JsonLine {
 
-  /** Numbers keep their digits. */
+  /** Parses decimals exactly, so that numbers keep all of their digits. */
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -35,7 +35,7 @@ final class JsonLine {
     }
   }
 
-  /** Why a line is no object, with the remedy. Empty if it does not resemble one. */
+  /** Why a line is not a JSON object, with a remedy. Empty if the line does not resemble JSON. */
   static Optional<String> mistake(byte[] line) {
     var text = new String(line, UTF_8).stripTrailing();
     if (text.matches("(?s)\\s*\\[\\s*(\\{.*)?")) {

@@ -27,7 +27,7 @@ public final class RecordJson {
 
   private static final String BASE64 = "Base64";
 
-  /** Partition and offset are only written. */
+  /** The accepted fields. Partition and offset are written on output, but ignored on input. */
   private static final Set<String> FIELDS =
       Set.of(
           "key",
@@ -117,7 +117,10 @@ public final class RecordJson {
     return millis.asLong();
   }
 
-  /** A list holds the values of a repeated header. */
+  /**
+   * Adds the headers of a record. If a header's value is a list, the header is repeated for each
+   * item.
+   */
   private static void addHeaders(
       JsonNode headers, Function<JsonNode, byte[]> toBytes, ProducerRecord<byte[], byte[]> record) {
     if (headers.isArray()) {
@@ -131,7 +134,10 @@ public final class RecordJson {
                 .forEach(value -> record.headers().add(name, toBytes.apply(value))));
   }
 
-  /** rpk lists objects with a key and a value; kcat lists names and values in turn. */
+  /**
+   * Adds headers from a JSON array: key/value objects from rpk, or alternating names and values
+   * from kcat.
+   */
   private static void addListedHeaders(
       Iterator<JsonNode> items,
       Function<JsonNode, byte[]> toBytes,

@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** Sends lines to a topic and shows its records, for users who try a pipeline. */
 record TopicConsole(String bootstrapServers, String topic, Format format) {
 
-  /** What a line stands for. */
+  /** What each line represents. */
   enum Format {
     /** The value of a record. */
     LINES,
@@ -36,7 +36,10 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
 
-  /** Results of one input arrive in several transactions, so the first one is not the end. */
+  /**
+   * How long to wait for further records, because the results of one input arrive in several
+   * transactions.
+   */
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
 
   /** Sends each line that is not blank as a record, and returns their number. */
@@ -49,7 +52,7 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
         var producer =
             new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       partitions(consumer);
-      // This charset keeps every byte as it is.
+      // ISO 8859-1 preserves every byte.
       var lines = new BufferedReader(new InputStreamReader(input, ISO_8859_1)).lines();
       for (var next = lines.filter(line -> !line.isBlank()).iterator();
           failure.get() == null && next.hasNext();

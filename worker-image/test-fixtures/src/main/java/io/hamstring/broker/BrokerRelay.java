@@ -26,8 +26,8 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * Stands between clients and local brokers, so that a test can delay, lose or change messages. It
- * replaces the brokers' addresses in all answers, so clients cannot get around it.
+ * A proxy between clients and local brokers that lets a test delay, drop or modify messages. It
+ * rewrites the brokers' addresses in all responses, so clients cannot bypass it.
  */
 public final class BrokerRelay implements AutoCloseable {
   private static final short SASL_HANDSHAKE = 17;
@@ -40,20 +40,22 @@ public final class BrokerRelay implements AutoCloseable {
   private final Executor threads;
   private volatile Duration roundTrip = Duration.ZERO;
 
-  /** An answer on its way to the client. An empty message follows the last one. */
+  /** A delayed response. An empty message marks the end of a connection's responses. */
   private record Answer(byte[] message, long dueAt) {}
 
-  /** Gets each request without its length, on the thread of its connection. */
+  /** Receives each request, without its length prefix, on the thread of its connection. */
   @FunctionalInterface
   public interface Interceptor {
     /**
-     * @return the answer, or null if the connection stays silent from now on
+     * Handles one request.
+     *
+     * @return the response, or null to leave the connection silent from now on
      * @throws IOException to close the connection
      */
     byte[] exchange(byte[] request, Broker broker) throws IOException, InterruptedException;
   }
 
-  /** The way to the broker that a request is meant for. */
+  /** Sends a request to the broker that it was addressed to. */
   @FunctionalInterface
   public interface Broker {
     byte[] send(byte[] request) throws IOException;
@@ -78,6 +80,8 @@ public final class BrokerRelay implements AutoCloseable {
   }
 
   /**
+   * Starts a relay with a listener for each broker.
+   *
    * @param servers the addresses of all brokers, separated by commas
    * @param tls for both sides, or null
    * @param threads needs a thread for each broker and each connection
@@ -111,8 +115,8 @@ public final class BrokerRelay implements AutoCloseable {
   }
 
   /**
-   * A relay that delays each answer as a long distance does. Unlike with {@link #slowNetwork},
-   * several requests of a connection can be in transit at the same time.
+   * A relay that delays each response to simulate network latency. Unlike with {@link
+   * #slowNetwork}, several requests of a connection can be in transit at the same time.
    */
   public static BrokerRelay distant(String servers, Duration roundTrip, Executor threads)
       throws IOException {
@@ -152,7 +156,7 @@ public final class BrokerRelay implements AutoCloseable {
     return Integer.parseInt(server.substring(server.indexOf(':') + 1));
   }
 
-  /** Like a broker, it handles the requests of a connection one after another. */
+  /** Serves one connection. Like a broker, it handles the requests sequentially. */
   private void serve(Socket client, int brokerPort, Interceptor interceptor) {
     var inTransit = new LinkedBlockingQueue<Answer>();
     if (!roundTrip.isZero()) {
@@ -200,7 +204,10 @@ public final class BrokerRelay implements AutoCloseable {
     }
   }
 
-  /** In each version of each answer, a broker's port directly follows its host. */
+  /**
+   * Replaces the brokers' ports in a response with the relay's. No parsing is needed, because the
+   * port directly follows the host in every response version.
+   */
   private byte[] withOwnPorts(byte[] answer) {
     var buffer = ByteBuffer.wrap(answer);
     for (int at = HOST.length; at + Integer.BYTES <= answer.length; at++) {

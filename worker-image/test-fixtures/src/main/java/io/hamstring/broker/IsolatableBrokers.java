@@ -62,7 +62,10 @@ public final class IsolatableBrokers implements AutoCloseable {
     relaysAround(id).forEach(TcpRelay::reconnect);
   }
 
-  /** Both directions, because on Kafka 3.9 the node's responses would depose each new leader. */
+  /**
+   * The relays to and from a node. Both directions must be cut, because on Kafka 3.9 the node's
+   * responses would depose each new leader.
+   */
   private Stream<TcpRelay> relaysAround(int id) {
     var inbound = relaysOfNode.values().stream().map(relays -> relays.get(id - 1));
     return Stream.concat(relaysOfNode.get(id).stream(), inbound).distinct();

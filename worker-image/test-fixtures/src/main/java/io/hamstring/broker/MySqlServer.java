@@ -24,7 +24,10 @@ public final class MySqlServer extends DatabaseServer {
 
   private static final Duration START_BOUND = Duration.ofSeconds(120);
 
-  /** The servers that {@code .ci/tools mysql} installs, as the tests of a module find them. */
+  /**
+   * The servers that {@code .ci/tools mysql} installs, with their paths as seen from a module's
+   * directory.
+   */
   public enum Product {
     MYSQL("../../target/mysql/bin/mysqld"),
     MARIADB("/usr/sbin/mariadbd");
@@ -46,7 +49,7 @@ public final class MySqlServer extends DatabaseServer {
   private final Path folder;
 
   /**
-   * Does not start the server yet.
+   * Prepares the server without starting it.
    *
    * @param password password of the user {@link #USER}, without quotes and backslashes
    */
@@ -141,7 +144,7 @@ public final class MySqlServer extends DatabaseServer {
                 "--user=" + System.getProperty("user.name"),
                 "--datadir=" + folder.resolve("data"),
                 "--tmpdir=" + folder,
-                // A commit then survives a kill of the process, without waiting for the disk.
+                // With this setting, commits survive a process kill without waiting for the disk.
                 "--innodb-flush-log-at-trx-commit=2"));
     words.addAll(List.of(arguments));
     return new ProcessBuilder(words)

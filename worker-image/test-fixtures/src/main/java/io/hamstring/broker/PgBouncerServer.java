@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * PgBouncer (the Debian package) in transaction mode, on a free loopback port. Its clients take
- * turns at the sessions of a {@link PostgresServer}, and its files go with that server.
+ * PgBouncer (the Debian package) in transaction mode, on a free loopback port. Its clients share
+ * the sessions of a {@link PostgresServer}, and its files are deleted with that server's.
  */
 public final class PgBouncerServer extends ServerProcess {
 
@@ -21,7 +21,7 @@ public final class PgBouncerServer extends ServerProcess {
   private final PostgresServer server;
   private final int port = freePorts(1)[0];
 
-  /** Does not start it yet. */
+  /** Prepares PgBouncer without starting it. */
   public PgBouncerServer(PostgresServer server) {
     this.server = server;
   }

@@ -69,12 +69,12 @@ public final class TcpRelay implements AutoCloseable {
     silenced.addAll(open);
   }
 
-  /** The same for new connections too, as if the network were cut. */
+  /** Drops the data of all existing and new connections, as in a network partition. */
   public void dropDataOfAllConnections() {
     isCutOff = true;
   }
 
-  /** Ends a cut. Existing connections have lost data, so they are closed. */
+  /** Ends a network partition. Existing connections have lost data, so they are closed. */
   void reconnect() {
     closeConnections();
     isCutOff = false;

@@ -22,7 +22,7 @@ public record WorkerLauncher(Path folder, int port) {
   /** The options that correspond to the worker image's {@code compiler.flags}. */
   public static final List<String> COMPILER_OPTIONS = List.of("-XX:InlineSmallCode=500");
 
-  /** The JVM options that the worker's image results in, with the default limit of 384 MiB. */
+  /** The JVM options that the worker image uses with the default memory limit of 384 MiB. */
   public static final List<String> DEFAULT_POD_OPTIONS =
       Stream.concat(
               Stream.of(
@@ -81,7 +81,7 @@ public record WorkerLauncher(Path folder, int port) {
     return start(new ProcessBuilder(command), variables);
   }
 
-  /** The same for any command that starts a worker. */
+  /** Starts a worker with an arbitrary command, and appends its output to the log. */
   public ChildProcess start(ProcessBuilder builder, Map<String, String> variables)
       throws IOException {
     builder
@@ -104,7 +104,10 @@ public record WorkerLauncher(Path folder, int port) {
     return folder.resolve("config.yaml");
   }
 
-  /** These names are released, so this module needs no dependency on the contract for them. */
+  /**
+   * The pod's environment variables. Their names are stable released API, so this module repeats
+   * them instead of depending on the contract module.
+   */
   private Map<String, String> podVariables() {
     return Map.of(
         "HAMSTRING_CONFIG", config().toString(),

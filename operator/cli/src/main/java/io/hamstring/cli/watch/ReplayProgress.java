@@ -47,13 +47,16 @@ public final class ReplayProgress {
     return lines(status -> FAILED.equals(status.phase));
   }
 
-  /** Whether a request of this run has repeated or passed records. */
+  /** Whether a completed request of this run has reprocessed or skipped records. */
   public boolean haveMovedRecords() {
     return statuses.stream()
         .anyMatch(status -> COMPLETED.equals(status.phase) && status.records > 0);
   }
 
-  /** Leaves out what the requests repeat or pass, which would count as doubled or lost. */
+  /**
+   * Moves the run's start past the records that the requests reprocessed or skipped, which the
+   * audit would count as duplicated or lost.
+   */
   public RunStart after(RunStart start) {
     var positions = new HashMap<>(start.positions());
     for (var status : statuses) {

@@ -34,7 +34,9 @@ public record RunStart(
     return first;
   }
 
-  /** The snapshot in which a stage without a committed offset is at its first one. */
+  /**
+   * Returns the snapshot with each missing committed offset replaced by the stage's start offset.
+   */
   public PipelineProgressSnapshot completed(PipelineProgressSnapshot snapshot) {
     var committed = new HashMap<>(snapshot.committed());
     positions.forEach(

@@ -10,10 +10,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** The state that the records of a stage's changelogs add up to. Not thread-safe. */
+/** A stage's state, materialized from its changelog records. Not thread-safe. */
 public final class StateEntries {
 
-  // The stored format: the README of the recovery core has it under "Records of a changelog".
+  // The key prefix of a stage's own entries. The stored format is described under "Records of a
+  // changelog" in the recovery module's README.
   private static final byte KEY_OF_STAGE = 'k';
   private static final byte FORMAT_VERSION = 1;
   private static final int VALUE_HEADER = 1 + Long.BYTES;
@@ -31,13 +32,13 @@ public final class StateEntries {
   /** Each input partition has a store of its own, so a key can occur several times. */
   private record EntryKey(byte[] key, String input, int partition) {}
 
-  /** Takes lines of JSON. */
+  /** Receives JSON lines. */
   @FunctionalInterface
   public interface LineWriter {
     void write(String line) throws IOException;
   }
 
-  /** Only the wanted keys take memory. */
+  /** Creates an empty state that retains only the keys that {@code isWanted} accepts. */
   public StateEntries(String stage, Predicate<byte[]> isWanted) {
     this.stage = stage;
     this.isWanted = isWanted;

@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public final class StateFiles implements AutoCloseable {
 
-  /** The folder for these files, in the folder of the output. */
+  /** The subdirectory of the output directory that contains these files. */
   public static final String FOLDER = "state";
 
   private final Path folder;
@@ -60,7 +60,7 @@ public final class StateFiles implements AutoCloseable {
     }
   }
 
-  /** A reader never sees half of a file. */
+  /** Replaces a stage's file atomically, so that readers never see a partial file. */
   private void write(String stage) throws IOException {
     var next = Files.createDirectories(folder).resolve("." + stage + ".next");
     try (var lines = Files.newBufferedWriter(next)) {

@@ -9,8 +9,8 @@ import java.util.Objects;
 
 /**
  * Counts records, and copies them with a {@link FaultyStage}. With {@code layout: new}, it stores
- * what the old format's code cannot read, and rejects all but its first records. It runs in the
- * worker's image, and so uses only the stage API.
+ * state in a format that the old layout cannot read, and rejects all but its first records. It runs
+ * in the worker's image, and so uses only the stage API.
  */
 public final class CountingStage implements StatefulRecordProcessor {
 

@@ -75,7 +75,10 @@ final class DrillReport {
     return results.values().stream().allMatch(result -> result.isPassed(options));
   }
 
-  /** Not a number if there is no run, or one without a takeover, so that it meets no limit. */
+  /**
+   * The longest takeover in seconds. NaN, which meets no limit, if there is no run or a run had no
+   * takeover.
+   */
   double worstTakeoverSeconds() {
     var worst =
         results.isEmpty() ? null : DrillSummary.of(results.values()).takeoverSeconds().worst();

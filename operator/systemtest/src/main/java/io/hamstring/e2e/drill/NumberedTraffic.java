@@ -41,7 +41,8 @@ final class NumberedTraffic implements AutoCloseable {
 
   NumberedTraffic(String bootstrapServers, Path control) {
     this.control = control;
-    // A record that the producer gave up in an outage would look as if the stage had lost it.
+    // Retry forever, because a record that the producer dropped in an outage would look as if the
+    // stage had lost it.
     producer =
         new KafkaProducer<>(
             Map.of(
@@ -90,7 +91,10 @@ final class NumberedTraffic implements AutoCloseable {
     }
   }
 
-  /** Leaves out a pipeline without its input, which would hold up the records of all others. */
+  /**
+   * Adds a pipeline once its input topic exists. Sending to a missing topic would block the records
+   * of all other pipelines.
+   */
   private void add(String name) {
     var topics = consumer.listTopics();
     if (topics.containsKey(name + "-in")) {

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * What has become of the numbered records of one pipeline. A record waits until it has an output or
- * a dead letter, so a short wait shows that no earlier record is missing. An ID is -1 if there is
- * no such record.
+ * The outcome of the numbered records of one pipeline. A record waits until it has an output or a
+ * dead letter, so a short wait shows that no earlier record is missing. An ID is -1 if there is no
+ * such record.
  *
  * @param slowestMillis the longest time from a record to its output since the previous counts, in
  *     steps of the interval between two records

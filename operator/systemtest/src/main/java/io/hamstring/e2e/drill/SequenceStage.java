@@ -9,9 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * Counts the records of each partition of a chain's input, and rejects a record unless the count is
- * its offset there. So no record passes a stage whose state is wrong. The stage with {@code role:
- * first} puts partition and offset before the value, and {@code role: broken} rejects everything.
+ * Counts records per partition of the chain's first input topic, and rejects a record unless the
+ * count equals its offset in that topic, so that no record passes a stage whose state is wrong. The
+ * stage with {@code role: first} puts partition and offset before the value, and {@code role:
+ * broken} rejects everything.
  */
 public final class SequenceStage implements StatefulRecordProcessor {
 

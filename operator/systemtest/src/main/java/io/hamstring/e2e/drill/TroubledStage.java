@@ -14,11 +14,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Copies records, with the faults that files in the folder {@code config.faults} ask for. With
- * {@code delay}, a record takes as many milliseconds as the file says. With {@code cost}, the
- * worker's other partitions also wait for that long. With {@code leak}, the stage fills its memory,
- * and with {@code reject} it rejects the records of partition 0. With the suffix {@code -once},
- * these two happen once.
+ * Copies records, and injects the faults requested by files in the {@code config.faults} directory.
+ * With {@code delay}, each record takes the number of milliseconds in the file. With {@code cost},
+ * that time also blocks the worker's other partitions. With {@code leak}, the stage fills its
+ * memory, and with {@code reject} it rejects the records of partition 0. The files {@code
+ * leak-once} and {@code reject-once} trigger their fault once.
  */
 public final class TroubledStage implements RecordProcessor {
 

@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
-/** Restarts one broker, and then cuts a node with a broker several times. No faults overlap. */
+/**
+ * Restarts one broker, and then repeatedly disconnects a node that hosts a broker. The faults do
+ * not overlap.
+ */
 final class BrokerDrill {
 
   private static final int FIRST_FAULT_AT = 20;
@@ -48,7 +51,9 @@ final class BrokerDrill {
   }
 
   /**
-   * @param longestWait how long the records waited at most that were sent during a fault
+   * Summarizes the delays caused by the disconnected nodes.
+   *
+   * @param longestWait the longest delay of the records sent during a fault, in seconds
    */
   static String summary(Timeline timeline, ToDoubleFunction<Span> longestWait) {
     var waits =

@@ -19,7 +19,10 @@ enum Fault {
   GOOD_CHANGE(Target.VERSION, 1, 1),
   BAD_CHANGE(Target.VERSION, 30, 90),
   SUSPEND(Target.SUSPENSION, 10, 80),
-  /** It runs alone, because a worker that dies meanwhile leaves a transaction to a person. */
+  /**
+   * This fault runs alone, because a worker that dies during it leaves a transaction that requires
+   * manual intervention.
+   */
   LOSE_LEADERS(Target.BROKERS, 70, 70),
   /** Only for {@link BrokerDrill}. */
   CUT_FOLLOWER_NODE(Target.NODES, 15, 90);
@@ -47,7 +50,7 @@ enum Fault {
     VERSION(60),
     SUSPENSION(300);
 
-    /** The pause after a fault. It keeps the starts of JVMs rare enough for two cores. */
+    /** The pause after a fault, which keeps JVM restarts rare enough for two cores. */
     final int restSeconds;
 
     Target(int restSeconds) {
@@ -65,7 +68,7 @@ enum Fault {
     this.maxSeconds = maxSeconds;
   }
 
-  /** Whether this condition names a cause that the fault can have led to. */
+  /** Whether this fault can plausibly cause a condition of this type. */
   boolean isReportedBy(String conditionType) {
     return switch (target) {
       case BROKERS -> OF_BROKERS.contains(conditionType);

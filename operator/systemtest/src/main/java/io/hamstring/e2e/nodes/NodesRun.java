@@ -17,7 +17,10 @@ final class NodesRun {
   private static final double RECORDS_PER_SECOND = 5;
   private static final Duration STEP = Duration.ofMillis(100);
 
-  /** RepeatedMembershipLoss lasts for twelve minutes after its cause. */
+  /**
+   * The time limit for recovery, which must exceed the twelve minutes that RepeatedMembershipLoss
+   * stays active after its cause.
+   */
   private static final double MAX_RECOVERY_SECONDS = 780;
 
   /** How long the pipeline must stay healthy, and without a further output. */
@@ -32,7 +35,10 @@ final class NodesRun {
   private final SpanRecorder waits = new SpanRecorder();
   private final SpanRecorder conditions = new SpanRecorder();
 
-  /** By the time at which a record was sent, how long it has waited as the oldest one. */
+  /**
+   * For each record that was the oldest without an output, its wait in seconds, keyed by its send
+   * time.
+   */
   private final NavigableMap<Double, Double> waitsSinceSending = new TreeMap<>();
 
   NodesRun(
@@ -69,11 +75,14 @@ final class NodesRun {
     }
   }
 
-  /** Ends at the first wrong output. Returns all that is wrong. */
+  /**
+   * Runs the faults and waits for recovery, stopping at the first wrong output. Returns all
+   * problems found.
+   */
   List<String> run(double seconds) throws IOException {
     disturb(seconds);
     double deadline = now() + MAX_RECOVERY_SECONDS;
-    // A new version needs records for its trial.
+    // Keep sending, because a new version needs records for its trial.
     while (!conditions.open().isEmpty() && now() < deadline && !hasFailed()) {
       sendDueRecords();
       step();

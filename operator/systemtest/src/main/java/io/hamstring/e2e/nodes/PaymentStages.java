@@ -55,7 +55,7 @@ public final class PaymentStages {
     public void process(InputRecord record, StateStore store, RecordOutput output) {
       long count = add(store, "count of " + record.keyText(), 1);
       long sum = add(store, "sum of " + record.keyText(), Long.parseLong(record.text()));
-      // Only now, so that the worker has changes to undo.
+      // Fail only after the state was updated, so that the worker has changes to undo.
       failIf(isBroken);
       output.send(record.key(), record.text() + " count=" + count + " sum=" + sum);
     }

@@ -29,7 +29,10 @@ public final class PaymentTraffic implements AutoCloseable {
   private static final String DEAD_LETTERS = "dead-letters";
   private static final int ACCOUNTS = 23;
 
-  /** The clients give up on a lost broker early, or their waits would count as the pipeline's. */
+  /**
+   * Short timeouts, so that the clients abandon a lost broker quickly. Otherwise their delays would
+   * be attributed to the pipeline.
+   */
   private static final Map<String, String> IMPATIENT =
       Map.of(
           "request.timeout.ms", "4000",

@@ -27,7 +27,8 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
     var messages = new HashMap<String, String>();
     for (var condition : conditions) {
       var usual = NORMALLY_TRUE.contains(condition.type) ? "True" : "False";
-      // Healthy also stands for the many conditions that are unknown together.
+      // Hide other Unknown conditions, because Healthy represents the many that become Unknown
+      // together.
       var isShown = NORMALLY_TRUE.contains(condition.type) || !"Unknown".equals(condition.status);
       if (isShown && (!usual.equals(condition.status) || SUSPENDED.equals(condition.reason))) {
         messages.put(
@@ -38,7 +39,10 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
     return messages;
   }
 
-  /** The stalls of over a minute whose cause no condition has named within that minute. */
+  /**
+   * The stalls longer than a minute whose cause was not reported by a condition within their first
+   * minute.
+   */
   List<Span> unreportedStalls() {
     return stalls.stream()
         .filter(stall -> stall.seconds() > MAX_UNREPORTED_SECONDS)
@@ -46,7 +50,10 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
         .toList();
   }
 
-  /** The effects of a fault can outlast it, so those of the minute before count too. */
+  /**
+   * Whether a condition reported the stall's cause in time. Faults from the minute before the stall
+   * count too, because their effects can outlast them.
+   */
   private boolean isReported(Span stall) {
     var deadline = stall.from() + MAX_UNREPORTED_SECONDS;
     var firstMinute = new Span("", stall.from(), deadline, "");

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One start of a container, as its node sees it. Reading it fails once it has ended. */
+/**
+ * The process of one container start, as seen from its node. Reading it fails once the container
+ * has exited.
+ */
 public record ContainerProcess(ProcessHandle handle) {
 
   private static final double TICKS_PER_SECOND = 100;

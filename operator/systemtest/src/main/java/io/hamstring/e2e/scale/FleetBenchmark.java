@@ -20,10 +20,16 @@ final class FleetBenchmark {
   private static final Duration STEADY_TIME = Duration.ofSeconds(10);
   private static final int EDITS = 100;
 
-  /** A tenth of the session timeout, after which Kafka removes a dead worker without fencing. */
+  /**
+   * The limit for fencing: a tenth of the session timeout, after which Kafka would remove a dead
+   * worker without fencing.
+   */
   private static final int MAX_FENCING_MILLIS = 4_500;
 
-  /** For this time, a new operator keeps the conditions of a pipeline that it has not polled. */
+  /**
+   * The limit for a restart. A new operator keeps the conditions of a pipeline that it has not yet
+   * polled for this long.
+   */
   private static final int MAX_RESTART_SECONDS = 300;
 
   private final FleetOptions options;
@@ -54,7 +60,7 @@ final class FleetBenchmark {
         pauses.getCount(),
         pauses.getSum() / 1000,
         pauses.getMax());
-    // Each login has two Kafka clients. A thread for each request would be far above the limit.
+    // Each Kafka user needs two clients. A thread per request would far exceed the limit.
     limits.check("started threads", operator.startedThreads(), 1_000 + 2 * clients());
     limits.check(
         "heap after a collection, MiB", operator.liveHeapMebibytes(), 64 + options.pipelines);
@@ -66,7 +72,8 @@ final class FleetBenchmark {
     out.println("from a closed connection to the fenced worker, ms: " + millis);
     long slowest = Collections.max(millis);
     limits.check("slowest fencing, ms", slowest, MAX_FENCING_MILLIS);
-    // Few deaths rarely meet a long pause.
+    // With so few killed workers, fencing rarely coincides with a long GC pause, so print the worst
+    // case.
     out.printf(
         Locale.ROOT, "slowest fencing plus longest pause: %.0f ms%n", slowest + pauses.getMax());
     out.println("at the end: " + operator.size());
@@ -102,7 +109,7 @@ final class FleetBenchmark {
           seconds,
           steady.healthy(),
           cpu,
-          // The polls of a shared client cover all its pipelines, so they have no steady cost.
+          // A shared client's polls cover all of its pipelines, so their cost is not constant.
           options.hasSharedAdmin ? "" : withoutPolls(cpu, polls, perPoll),
           operator.size());
     }
@@ -174,7 +181,8 @@ final class FleetBenchmark {
     out.printf(
         "restart: all healthy after at most %d s; no connection to %d workers yet%n",
         since(began).toSeconds(), fleet.servers().unwatchedWorkers());
-    // A pipeline can be healthy before its workers are polled, and no kubelet reports their deaths.
+    // A pipeline can be healthy before its workers are polled, and no kubelet here reports their
+    // deaths, so wait for the connections.
     Waiting.until(
         "the operator's connections to the workers that will be killed",
         CHECK_INTERVAL,
@@ -215,7 +223,10 @@ final class FleetBenchmark {
         .isEmpty();
   }
 
-  /** A simulated worker has no producer, so Kafka learns its transactional ID from the fencing. */
+  /**
+   * Whether the worker was fenced. A simulated worker has no producer, so its transactional ID
+   * exists in Kafka only after fencing.
+   */
   private boolean hasFencedProducer(SimulatedWorker worker) {
     var found = admin.describeTransactions(List.of(worker.id().transactionalId())).all();
     return found

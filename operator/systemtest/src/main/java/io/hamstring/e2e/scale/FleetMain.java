@@ -45,14 +45,15 @@ public final class FleetMain implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     var security = security();
-    // After a timeout the client repeats the request, which would cause a conflict.
+    // Use a long timeout, because the client retries a timed-out request, which would cause a
+    // conflict.
     var config = new ConfigBuilder(Config.autoConfigure(null)).withRequestTimeout(60_000).build();
     try (var broker = BrokerProcess.start(brokerOptions().with(security));
         var admin = Admin.create(Map.of("bootstrap.servers", broker.internalServers()));
         var client = KubernetesClientFactory.create(config);
-        // The cluster has a network of its own.
+        // The wildcard address is safe, because the cluster has its own network.
         var servers = new WorkerServers(new InetSocketAddress(8080))) {
-      // Real workers would have made Kafka create its internal topics.
+      // Make Kafka create its internal topics, as real workers would have.
       admin.fenceProducers(List.of("first")).all().get();
       admin.listConsumerGroupOffsets("first").all().get();
       var user = FleetSpecs.SHARED_USER;

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * One start of the operator's container, as the node sees it. Reading it fails once it has ended.
+ * The process of one start of the operator's container, as seen from the node. Reading it fails
+ * once the container has exited.
  */
 record OperatorProcess(ContainerProcess process) {
 
@@ -92,7 +93,7 @@ record OperatorProcess(ContainerProcess process) {
         .sum();
   }
 
-  /** Its threads, files and memory, as text. */
+  /** The operator's threads, open files and memory, as text. */
   String size() {
     return "%d threads, %d open files, resident %d MiB (%d without mapped files), at most %d MiB"
         .formatted(
@@ -116,17 +117,23 @@ record OperatorProcess(ContainerProcess process) {
         .summaryStatistics();
   }
 
-  /** This collects the garbage. The native memory needs {@code -XX:NativeMemoryTracking}. */
+  /**
+   * Writes a memory profile, which triggers a full GC. The native memory section requires {@code
+   * -XX:NativeMemoryTracking}.
+   */
   void writeProfile(Path target) throws IOException {
     process.diagnose(target, "VM.native_memory", "GC.class_histogram", "GC.heap_info");
   }
 
-  /** The JVM numbers its threads, and starts one for the first diagnostic command. */
+  /**
+   * The number of threads started so far, read from the highest thread number. The JVM starts a new
+   * thread for the first diagnostic command.
+   */
   long startedThreads() throws IOException {
     return largestNumber("Thread.print", "\" #(\\d+) ");
   }
 
-  /** This collects the garbage. */
+  /** The live heap in MiB. Measuring it triggers a full GC. */
   long liveHeapMebibytes() throws IOException {
     return largestNumber("GC.class_histogram", "(?m)^Total +\\d+ +(\\d+)") / (1024 * 1024);
   }

@@ -21,9 +21,12 @@ final class WorkerServers implements AutoCloseable {
   private final Set<InetSocketAddress> watched = ConcurrentHashMap.newKeySet();
   private final HttpServer shared;
 
-  /** One server answers for all workers with the port of this address. Any other gets its own. */
+  /**
+   * Starts one server for all workers that use this address's port. A worker with any other port
+   * gets its own server.
+   */
   WorkerServers(InetSocketAddress sharedAddress) throws IOException {
-    // The operator keeps two connections to each worker.
+    // Raise the idle limits, because the operator keeps two connections to each worker.
     System.setProperty("sun.net.httpserver.maxIdleConnections", "100000");
     System.setProperty("sun.net.httpserver.idleInterval", "3600");
     System.setProperty("sun.net.httpserver.nodelay", "true");

@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 /** Pipelines that come and go, each with a name, topics, a Secret and a Kafka user of its own. */
 record BriefPipelines(KubernetesClient client) {
 
-  /** One of them has a worker. Two cores cannot start one for each beside the other work. */
+  /**
+   * The number of pipelines created per minute. Only one of them has a worker, because two cores
+   * cannot start a worker for each alongside the other work.
+   */
   static final int PER_MINUTE = 5;
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -35,7 +38,10 @@ record BriefPipelines(KubernetesClient client) {
           - {name: copy, type: logserver, replicas: %2$d, inputs: {topics: [%1$s-in]}, outputs: {topics: [%1$s-out]}}
       """;
 
-  /** Creates the pipelines of a minute, from 0. Deletes them when they are ready and polled. */
+  /**
+   * Creates the pipelines for the given minute, counted from 0, and deletes them once they are
+   * ready and polled.
+   */
   void comeAndGo(int minute) {
     var names =
         IntStream.rangeClosed(1, PER_MINUTE)

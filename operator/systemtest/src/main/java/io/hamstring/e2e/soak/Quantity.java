@@ -1,6 +1,6 @@
 package io.hamstring.e2e.soak;
 
-/** Something that must level off. */
+/** A measured quantity that must level off during the soak test. */
 enum Quantity {
   LIVE_HEAP("live heap, KiB", 2 << 10),
   RESIDENT_MEMORY("resident memory, KiB", 16 << 10),

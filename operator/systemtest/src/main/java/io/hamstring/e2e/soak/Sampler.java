@@ -16,12 +16,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Measures all that must level off. It fails if a container has ended. Not thread-safe. */
+/** Samples every {@link Quantity}, and fails if a container has exited. Not thread-safe. */
 final class Sampler {
 
   private static final Pattern TOTAL_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
-  /** The serial collector leaves some dead space, except in every fourth full collection. */
+  /**
+   * The number of full collections per sample, because the serial collector leaves some dead space
+   * except in every fourth one.
+   */
   private static final int COLLECTIONS = 4;
 
   private final List<WatchedPod> pods;
@@ -72,7 +75,7 @@ final class Sampler {
         .add(value);
   }
 
-  /** This collects the garbage. */
+  /** The live heap in bytes. Measuring it triggers full collections. */
   private static long liveBytes(ContainerProcess jvm, Path histogram) throws IOException {
     jvm.diagnose(
         histogram, Collections.nCopies(COLLECTIONS, "GC.class_histogram").toArray(String[]::new));

@@ -33,7 +33,7 @@ public final class SoakMain implements Callable<Integer> {
   private static final int SECONDS_BETWEEN_FAULTS = 15;
   private static final Duration STEP = Duration.ofMillis(500);
 
-  /** Of recoveries, and of rebalances. */
+  /** The minimum number of recoveries per minute, and also of rebalances. */
   private static final int MIN_EVENTS_PER_MINUTE = 5;
 
   @Option(names = "--pipeline", required = true)
@@ -98,7 +98,10 @@ public final class SoakMain implements Callable<Integer> {
     }
   }
 
-  /** The samples are taken when the brief pipelines have gone, and before the next faults. */
+  /**
+   * Runs the per-minute work. Samples are taken after the short-lived pipelines are deleted, and
+   * before the next faults.
+   */
   private void eachMinute(BriefPipelines brief, TotalsTable table, Sampler sampler) {
     for (int minute = 0; minute < minutes; minute++) {
       table.closeConnectionsOfPods();
@@ -112,7 +115,7 @@ public final class SoakMain implements Callable<Integer> {
     }
   }
 
-  /** Ends at the first wrong output, and if a task fails. */
+  /** Sends records while the tasks run. Throws at the first wrong output, or if a task fails. */
   private void sendDuring(List<Future<?>> tasks, PaymentTraffic traffic)
       throws InterruptedException, ExecutionException {
     var running = new ArrayList<>(tasks);

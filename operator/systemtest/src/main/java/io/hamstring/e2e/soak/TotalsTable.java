@@ -25,7 +25,7 @@ final class TotalsTable implements AutoCloseable {
     server.start();
     var clients = Path.of(server.query(DATABASE, "SHOW hba_file"));
     Files.writeString(clients, "host all all samenet scram-sha-256\n", StandardOpenOption.APPEND);
-    // It has no unique key, which would hide a duplicate.
+    // The table has no unique key, because a key would hide duplicates.
     server.query(
         DATABASE,
         "SELECT pg_reload_conf(); CREATE TABLE totals (id bigserial, account text, total text)");
@@ -42,7 +42,7 @@ final class TotalsTable implements AutoCloseable {
     return Long.parseLong(server.query(DATABASE, "SELECT count(*) FROM totals"));
   }
 
-  /** In the order in which they were written. */
+  /** The rows in the order in which they were written. */
   Stream<String> rows() {
     return server.query(DATABASE, "SELECT account, total FROM totals ORDER BY id").lines();
   }

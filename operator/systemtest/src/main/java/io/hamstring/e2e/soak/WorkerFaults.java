@@ -27,8 +27,8 @@ record WorkerFaults(WatchedPod worker, Admin admin, String bootstrapServers) {
     var group = Incarnation.consumerGroup(before.namespace(), before.pipeline(), before.stage());
     switch (number % 12) {
       case 1, 5, 9 -> borrowPartitions(group, before.partitions().get(0).topic());
-      // After three of these in five minutes, a worker would suspect another with its ID, and
-      // pause.
+      // Fence rarely: after three fencings in five minutes, a worker would suspect another worker
+      // with its ID, and pause.
       case 2 -> join(admin.fenceProducers(List.of(before.transactionalId())).all());
       default -> removeFromGroup(group, before.instanceId());
     }
