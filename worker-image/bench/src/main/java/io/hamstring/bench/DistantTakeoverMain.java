@@ -36,7 +36,11 @@ final class DistantTakeoverMain implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     var threads = Executors.newCachedThreadPool();
     var folder = Files.createTempDirectory("hamstring-distance");
-    try (var kafka = BenchBroker.start(BrokerOptions.forTests(folder.resolve("broker")))) {
+    // Heartbeats only determine the time until the assignment, which is not measured.
+    var options =
+        BrokerOptions.forTests(folder.resolve("broker"))
+            .with("group.consumer.heartbeat.interval.ms", "500");
+    try (var kafka = BenchBroker.start(options)) {
       for (int millis : roundTrips) {
         measure(kafka, millis, folder, threads);
       }
