@@ -133,16 +133,22 @@ final class OffsetSnapshotReader {
     ranges.putAll(requestRanges(missing, limits, topics.exceptionally(failed -> before), now));
     var ended =
         CompletableFuture.allOf(topics, offsets)
-            .handle((both, failure) -> noteReadTime(Duration.ofNanos(System.nanoTime() - now)));
+            .handle(
+                (both, failure) ->
+                    noteReadTime(partitions, Duration.ofNanos(System.nanoTime() - now)));
     return new Read(now, topics, offsets, ended, ranges);
   }
 
-  private Duration noteReadTime(Duration duration) {
-    lastReadTime = duration;
+  /** A read of the topics alone is quicker, so it must not shorten the next timeout. */
+  private Duration noteReadTime(Set<Partition> partitions, Duration duration) {
+    lastReadTime = partitions.isEmpty() ? longer(lastReadTime, duration) : duration;
     return duration;
   }
 
   private CompletableFuture<GroupOffsets> groupOffsets(Set<Partition> partitions, int millis) {
+    if (partitions.isEmpty()) {
+      return CompletableFuture.completedFuture(new GroupOffsets(Map.of(), Set.of()));
+    }
     return reader
         .listGroupOffsets(KafkaTypeConverter.toKafka(partitions), true, millis)
         .toCompletionStage()

@@ -84,6 +84,7 @@ public interface ConsumerClient {
    * former coordinator, so confirm them with {@link #committedOffsets}. Safe to call from any
    * thread.
    *
+   * @param partitions empty to read only the topics
    * @throws KafkaCallException if the brokers do not answer
    */
   OffsetSnapshot readOffsets(Set<Partition> partitions, ReadLimits limits);

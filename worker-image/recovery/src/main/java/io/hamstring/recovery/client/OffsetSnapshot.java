@@ -78,6 +78,21 @@ public record OffsetSnapshot(
     return new OffsetSnapshot(clusterId, topics, committed, unstable, newRanges, newEpochs);
   }
 
+  /** A copy that takes the missing ranges of these partitions from an earlier snapshot. */
+  public OffsetSnapshot withMissingRanges(Set<Partition> partitions, OffsetSnapshot earlier) {
+    var newRanges = new HashMap<>(ranges);
+    var newEpochs = new HashMap<>(leaderEpochs);
+    for (var partition : partitions) {
+      if (!ranges.containsKey(partition)
+          && earlier.ranges.containsKey(partition)
+          && topic(partition.topic()).id().equals(earlier.topic(partition.topic()).id())) {
+        newRanges.put(partition, earlier.ranges.get(partition));
+        newEpochs.put(partition, earlier.leaderEpoch(partition));
+      }
+    }
+    return new OffsetSnapshot(clusterId, topics, committed, unstable, newRanges, newEpochs);
+  }
+
   /** Whether the committed offset of a partition with a range has an epoch above its leader's. */
   public boolean hasEpochAboveLeader(Partition partition) {
     var offset = committed.get(partition);

@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Requests the offsets that {@link PartitionSeeker} needs, and regularly checks for recreated
@@ -225,7 +227,9 @@ public final class StartOffsetResolver {
       unanswered.awaitOffsets();
     }
     long number = ++requestNumber;
-    var requested = partitions.partitions();
+    // Comparing the topic IDs alone takes one round trip instead of six.
+    boolean needsOffsets = seeker.awaitsPositions() || context.nanos() - nextTopicCheckAt >= 0;
+    var requested = needsOffsets ? partitions.partitions() : Set.<Partition>of();
     var fetchedUpTo = new HashMap<PartitionState, Position>();
     partitions.all().forEach(state -> fetchedUpTo.put(state, state.position()));
     var suspects = seeker.suspects();
@@ -239,7 +243,7 @@ public final class StartOffsetResolver {
                 consumer -> {
                   noteLongPause(context.nanos());
                   if (number == requestNumber) {
-                    offsetsRead(consumer, response, failure, fetchedUpTo);
+                    offsetsRead(consumer, response, failure, fetchedUpTo, needsOffsets);
                   }
                 }));
   }
@@ -256,7 +260,8 @@ public final class StartOffsetResolver {
       ConsumerClient consumer,
       Response response,
       KafkaCallException failure,
-      Map<PartitionState, Position> fetchedUpTo) {
+      Map<PartitionState, Position> fetchedUpTo,
+      boolean hasOffsets) {
     isWaitingForAnswer = false;
     nextRequestAt = context.nanos() + retryDelay.toNanos();
     retryDelay = longer(retryDelay, MAX_RETRY_DELAY);
@@ -271,10 +276,28 @@ public final class StartOffsetResolver {
     var snapshot = response.snapshot();
     checkTopicIds(snapshot);
     releaseCheckedRecords(consumer, fetchedUpTo);
-    refreshOffsetsIfDue(snapshot);
-    reportLosses(seeker.apply(consumer, response));
-    unconfirmed = response;
+    if (hasOffsets) {
+      refreshOffsetsIfDue(snapshot);
+    }
+    var merged = withKnownRanges(response);
+    reportLosses(seeker.apply(consumer, merged));
+    unconfirmed = merged;
     confirm(consumer);
+  }
+
+  /** A slow leader that misses the repeated read must not interrupt the confirmation. */
+  private Response withKnownRanges(Response repeated) {
+    if (unconfirmed == null) {
+      return repeated;
+    }
+    var starting =
+        partitions.all().stream()
+            .filter(PartitionState::isNew)
+            .map(state -> state.partition)
+            .collect(Collectors.toSet());
+    return new Response(
+        repeated.snapshot().withMissingRanges(starting, unconfirmed.snapshot()),
+        repeated.verifiedEnds());
   }
 
   /**

@@ -46,6 +46,19 @@ class SlowBrokersTest extends StateScenario {
   }
 
   @Test
+  void slowLeaderDoesNotInterruptASlowConfirmation() {
+    start(0);
+    process("a");
+    stop();
+    scenario.kafka.responseTimes.set(Request.LEADER_OFFSETS, ResponseTimes.MAX);
+    scenario.kafka.responseTimes.set(Request.MEMBER_OFFSETS, ResponseTimes.MAX);
+
+    restart();
+
+    assertThat(process("a")).containsExactly("a=2");
+  }
+
+  @Test
   void unansweredReadIsReportedWithItsAge() {
     start(0);
     process("a");

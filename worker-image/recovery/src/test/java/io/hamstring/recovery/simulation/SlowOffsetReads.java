@@ -58,6 +58,10 @@ final class SlowOffsetReads {
       client.takes(lastReadTime);
       throw new KafkaCallException(FailureKind.TRANSPORT_LOST, "the read has timed out", null);
     }
+    if (current.ranges().isEmpty()) {
+      client.takes(needed);
+      return current;
+    }
     if (late == null || kafka.now() - lateSentAt > limits.maxAge().toNanos()) {
       late = current;
       lateSentAt = kafka.now();
