@@ -28,7 +28,7 @@ record LookupTableRules(StageEvidence evidence) {
           WaitCause.TABLE_OPEN_TRANSACTION, ProblemReason.LOOKUP_TABLE_BLOCKED,
           WaitCause.TABLE_LOADING, ProblemReason.LOOKUP_TABLE_LOADING);
 
-  /** These fail a canary trial, and the failed rollout reports them. */
+  /** The causes that fail a canary trial. For a canary, the failed rollout reports them. */
   private static final Set<WaitCause> FAIL_A_TRIAL =
       EnumSet.of(WaitCause.TABLE_MISSING, WaitCause.TABLE_FORBIDDEN, WaitCause.TABLE_TOO_LARGE);
 

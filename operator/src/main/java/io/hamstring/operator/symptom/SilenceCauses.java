@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 /** Explains why a stage commits nothing although records are waiting. */
 final class SilenceCauses {
 
-  /** After these, a healthy worker begins its batch again. */
+  /** The failures after which a healthy worker simply restarts its batch. */
   private static final Set<FailureKind> HARMLESS =
       Set.of(FailureKind.STALE_BATCH, FailureKind.COMMIT_REFUSED, FailureKind.OFFSETS_LOST);
 
-  /** The symptoms that say what to do about failures outside the worker. */
+  /** For each failure outside the worker, the symptom that describes the remedy. */
   private static final Map<FailureKind, SymptomType> OUTAGES =
       Map.of(
           FailureKind.PROCESSOR_UNAVAILABLE, SymptomType.PROCESSOR_UNAVAILABLE,
@@ -37,7 +37,10 @@ final class SilenceCauses {
           FailureKind.TOPIC_MISSING, SymptomType.TOPIC_MISSING,
           FailureKind.INSTANCE_FENCED, SymptomType.IDENTITY_CONFLICT);
 
-  /** These slow a worker down or concern other records, so any other problem explains more. */
+  /**
+   * These problems only slow a worker down or concern other records, so any other problem is a
+   * better explanation.
+   */
   private static final Set<WorkerProblem.Kind> SECONDARY =
       Set.of(
           WorkerProblem.Kind.THROTTLED,
@@ -53,7 +56,10 @@ final class SilenceCauses {
         .orElseGet(() -> causeOfSilence(evidence));
   }
 
-  /** The failure since the last commit, if it lies outside the worker, so that no restart helps. */
+  /**
+   * The failure since the last commit, if its cause is outside the worker, so that a restart would
+   * not help.
+   */
   static Optional<WorkerRecovery> outage(StageEvidence evidence) {
     return evidence.freshReports().stream()
         .flatMap(report -> WorkerRecovery.runningIn(report).stream())
@@ -86,7 +92,10 @@ final class SilenceCauses {
         .or(() -> Optional.ofNullable(failure.cause()).map(OUTAGES::get));
   }
 
-  /** One death may be a kill from outside. After the second, the worker is not just starting. */
+  /**
+   * A worker that keeps crashing. A single crash may be an external kill, but after the second one
+   * the worker is not merely starting.
+   */
   static Optional<WorkerObservation> dyingWorker(StageEvidence evidence) {
     boolean allRestart = evidence.allKeepRestarting();
     return evidence.latest().workers().stream()
@@ -127,7 +136,8 @@ final class SilenceCauses {
     if (reports.isEmpty()) {
       return "No worker has reported; see the WorkersNotReady condition";
     }
-    // A refusal precedes the recovery that it causes, because no restart helps against it.
+    // Report a refused transaction ahead of the recovery that it causes, because a restart does not
+    // fix it.
     return problem(
             evidence, refusedWorkers(evidence), WorkerProblem.Kind.TRANSACTION_REFUSED::equals)
         .or(() -> pendingTopicRetry(evidence))
@@ -145,7 +155,7 @@ final class SilenceCauses {
         .or(() -> problem(evidence, reports.stream(), kind -> true))
         .or(() -> changelogProblem(evidence))
         .or(() -> absentWorker(evidence))
-        // The fresh reports leave out a worker that is failing its trial.
+        // Fall back to all reports, because the fresh ones omit a worker that is failing its trial.
         .or(() -> problem(evidence, evidence.latest().reports(), kind -> true))
         .orElseGet(
             () ->
@@ -170,12 +180,15 @@ final class SilenceCauses {
         .map(running -> causeOfFailure(evidence, running.pod(), running.cause(), running.detail()));
   }
 
-  /** Quotes the oldest long call of these workers. */
+  /** Quotes the oldest long-running call that these workers report. */
   static Optional<String> longCall(StageEvidence evidence, Stream<WorkerReport> reports) {
     return problem(evidence, reports, WorkerProblem.Kind.LONG_CALL::equals);
   }
 
-  /** Quotes the most relevant problem of these kinds. A long call need not be a fault. */
+  /**
+   * Quotes the most relevant problem of these kinds. A long-running call ranks low, because it need
+   * not be a fault.
+   */
   private static Optional<String> problem(
       StageEvidence evidence, Stream<WorkerReport> reports, Predicate<WorkerProblem.Kind> kinds) {
     var byRelevance =
@@ -236,7 +249,10 @@ final class SilenceCauses {
         .map(quote -> quote + pointerTo(SymptomType.STATE_DEGRADED));
   }
 
-  /** The reports of the other workers say nothing about one that restarts or does not answer. */
+  /**
+   * Describes a worker that is restarting or unresponsive, which the other workers' reports do not
+   * reveal.
+   */
   private static Optional<String> absentWorker(StageEvidence evidence) {
     var workers = evidence.latest().workers().stream().filter(one -> !one.terminating()).toList();
     return workers.stream()
@@ -266,7 +282,7 @@ final class SilenceCauses {
                                     worker.pod(), evidence.stage().namespace(), worker.pod())));
   }
 
-  /** Whether the worker has crashed lately, and its next process has had no time to commit. */
+  /** Whether the worker has crashed recently, and its next process has had no time to commit. */
   private static boolean isRestarting(StageEvidence evidence, WorkerObservation worker) {
     var time = evidence.thresholds().alerts().outputSilence();
     return evidence.window().deathsInARow(worker.pod()) > 0
