@@ -57,14 +57,14 @@ record LookupTableRules(StageEvidence evidence) {
   private Optional<ObservedCondition> alertOf(SymptomType type) {
     var waiting =
         waits()
-            .filter(one -> REASONS.containsKey(one.reason.cause()))
-            .filter(one -> symptomOf(one.reason.cause()) == type && isProblem(one))
+            .filter(wait -> REASONS.containsKey(wait.reason.cause()))
+            .filter(wait -> symptomOf(wait.reason.cause()) == type && isProblem(wait))
             .toList();
     if (waiting.isEmpty()) {
       return Optional.empty();
     }
     var first = waiting.get(0).reason;
-    var pods = waiting.stream().map(one -> one.worker.pod()).distinct().toList();
+    var pods = waiting.stream().map(wait -> wait.worker.pod()).distinct().toList();
     return Optional.of(
         evidence
             .alert(

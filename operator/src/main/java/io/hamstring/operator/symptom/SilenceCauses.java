@@ -52,7 +52,7 @@ final class SilenceCauses {
   /** The most likely cause other than an {@link #outage}, with the next step. */
   static String describe(StageEvidence evidence) {
     return dyingWorker(evidence)
-        .map(worker -> causeOfDeaths(evidence, worker))
+        .map(worker -> causeOfCrashes(evidence, worker))
         .orElseGet(() -> causeOfSilence(evidence));
   }
 
@@ -69,7 +69,7 @@ final class SilenceCauses {
         .filter(
             failure ->
                 Stream.concat(refusedWorkers(evidence), unawareOfNewTopic(evidence))
-                    .noneMatch(one -> one.pod().equals(failure.pod())));
+                    .noneMatch(report -> report.pod().equals(failure.pod())));
   }
 
   private static Stream<WorkerReport> unawareOfNewTopic(StageEvidence evidence) {
@@ -103,7 +103,7 @@ final class SilenceCauses {
         .findFirst();
   }
 
-  private static String causeOfDeaths(StageEvidence evidence, WorkerObservation worker) {
+  private static String causeOfCrashes(StageEvidence evidence, WorkerObservation worker) {
     var pod = worker.pod();
     var end = worker.lastEnd();
     return "%s has crashed %s times in a row%s"
@@ -254,7 +254,8 @@ final class SilenceCauses {
    * reveal.
    */
   private static Optional<String> absentWorker(StageEvidence evidence) {
-    var workers = evidence.latest().workers().stream().filter(one -> !one.terminating()).toList();
+    var workers =
+        evidence.latest().workers().stream().filter(worker -> !worker.terminating()).toList();
     return workers.stream()
         .filter(worker -> isRestarting(evidence, worker))
         .findFirst()
