@@ -13,11 +13,14 @@ import io.hamstring.formats.registry.RegistryClient;
 import io.hamstring.formats.runtime.SchemaCache;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.LookupTableStore;
+import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
+import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
@@ -309,5 +312,24 @@ class FormatProcessorTest {
 
   private static Object zero(Class<?> type) {
     return Map.<Class<?>, Object>of(int.class, 0, boolean.class, false).get(type);
+  }
+
+  @Test
+  void theWrappedStageReceivesTheLookupTables() {
+    var received = new ArrayList<LookupTables>();
+    var stage =
+        new RecordProcessor() {
+          @Override
+          public void init(StageContext context, LookupTables tables) {
+            received.add(tables);
+          }
+
+          @Override
+          public void process(InputRecord record, RecordOutput output) {}
+        };
+    start(StageProcessor.of(stage));
+    var tables = LookupTables.of(List.of(new LookupTableStore("merchants")));
+    processor.init(new StageContext("test", List.of(TO_STAGE), Map.of()), tables);
+    assertThat(received).containsExactly(LookupTables.NONE, tables);
   }
 }

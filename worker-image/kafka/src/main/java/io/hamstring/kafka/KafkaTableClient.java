@@ -32,7 +32,9 @@ final class KafkaTableClient implements TableClient {
     Function<RuntimeException, TableUnavailableException> failures =
         failure -> classify(failure, user);
     this.admin = new TableAdmin(topic, () -> adminSettings(properties.get()), failures);
-    this.consumer = new TableConsumer(topic, () -> consumerSettings(properties.get()), failures);
+    this.consumer =
+        new TableConsumer(
+            topic, () -> consumerSettings(properties.get()), admin::topicId, failures);
     this.currentLogEnds = currentLogEnds;
   }
 
@@ -97,8 +99,8 @@ final class KafkaTableClient implements TableClient {
   }
 
   @Override
-  public Read read(Set<Partition> partitions) {
-    return consumer.read(partitions);
+  public Read read(String topicId, Set<Partition> partitions) {
+    return consumer.read(topicId, partitions);
   }
 
   @Override

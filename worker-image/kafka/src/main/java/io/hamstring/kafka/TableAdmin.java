@@ -25,10 +25,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/**
- * Requests the metadata and the end offsets of a lookup table's topic. Used by one thread at a
- * time, except for {@link #close}.
- */
+/** Requests the metadata and the end offsets of a lookup table's topic. Thread-safe. */
 final class TableAdmin {
 
   /**
@@ -43,7 +40,7 @@ final class TableAdmin {
   private final Supplier<Map<String, Object>> properties;
   private final Function<RuntimeException, TableUnavailableException> failures;
   private final AtomicReference<Admin> client = new AtomicReference<>();
-  private boolean hasTimedOut;
+  private volatile boolean hasTimedOut;
   private volatile boolean isClosed;
 
   TableAdmin(
@@ -57,6 +54,10 @@ final class TableAdmin {
 
   Topic describe() {
     return withClient(admin -> withLeaders(KafkaOffsetReader.await(description(admin))));
+  }
+
+  String topicId() {
+    return withClient(admin -> KafkaOffsetReader.await(description(admin)).topicId().toString());
   }
 
   private Future<TopicDescription> description(Admin admin) {
@@ -145,7 +146,11 @@ final class TableAdmin {
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 2 * millis);
       }
       admin = Admin.create(settings);
-      client.set(admin);
+      var ofOtherThread = client.compareAndExchange(null, admin);
+      if (ofOtherThread != null) {
+        AdminClients.close(admin);
+        return ofOtherThread;
+      }
     }
     return admin;
   }

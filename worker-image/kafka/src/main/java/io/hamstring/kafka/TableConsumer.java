@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
@@ -40,10 +42,12 @@ final class TableConsumer {
 
   private final String topic;
   private final Supplier<Map<String, Object>> properties;
+  private final Supplier<String> currentTopicId;
+  private final MetadataWatch metadata = new MetadataWatch();
   private final Function<RuntimeException, TableUnavailableException> failures;
 
-  /** Held while the consumer is in use, so that it is never closed during a call. */
-  private final ReentrantLock inUse = new ReentrantLock();
+  /** Set while the consumer is in use, so that it is never closed during a call. */
+  private final AtomicBoolean inUse = new AtomicBoolean();
 
   /** Where a new consumer continues. The leader epoch lets it detect a truncation. */
   private final Map<Partition, OffsetAndMetadata> positions = new HashMap<>();
@@ -55,32 +59,51 @@ final class TableConsumer {
 
   private volatile boolean isClosed;
 
+  /**
+   * The consumer keeps its positions in a recreated topic. It fetches by topic ID, so it reaches
+   * the new topic only after a metadata update, of which it notifies its deserializers.
+   */
+  private static final class MetadataWatch extends ByteArrayDeserializer
+      implements ClusterResourceListener {
+    private final AtomicBoolean hasChanged = new AtomicBoolean();
+
+    @Override
+    public void onUpdate(ClusterResource cluster) {
+      hasChanged.set(true);
+    }
+  }
+
   TableConsumer(
       String topic,
       Supplier<Map<String, Object>> properties,
+      Supplier<String> currentTopicId,
       Function<RuntimeException, TableUnavailableException> failures) {
     this.topic = topic;
     this.properties = properties;
+    this.currentTopicId = currentTopicId;
     this.failures = failures;
   }
 
-  Read read(Set<Partition> partitions) {
-    inUse.lock();
+  Read read(String topicId, Set<Partition> partitions) {
+    if (!inUse.compareAndSet(false, true)) {
+      // The consumer is being closed.
+      return rows(List.of(), false);
+    }
     try {
-      return isClosed ? rows(List.of(), false) : fetch(partitions);
+      return isClosed ? rows(List.of(), false) : fetch(topicId, partitions);
     } catch (OffsetOutOfRangeException lost) {
       return new PositionLost();
     } catch (RuntimeException failure) {
       // A new consumer reads the credentials again, and repeats the records of a failed call.
       disconnect();
-      throw failures.apply(failure);
+      throw failure instanceof TableUnavailableException ? failure : failures.apply(failure);
     } finally {
-      inUse.unlock();
+      inUse.set(false);
       disconnectIfClosed();
     }
   }
 
-  private Rows fetch(Set<Partition> partitions) {
+  private Read fetch(String topicId, Set<Partition> partitions) {
     assign(partitions);
     var timeout = positions.size() < assigned.size() ? LOCATING_POLL : POLL;
     var polled = unlessCutShort(() -> consumer.poll(timeout)).orElse(ConsumerRecords.empty());
@@ -101,6 +124,11 @@ final class TableConsumer {
           .ifPresent(position -> next.put(partition, new OffsetAndMetadata(position)));
     }
     int count = unlessCutShort(() -> consumer.partitionsFor(topic, Duration.ZERO).size()).orElse(0);
+    if (!next.isEmpty()
+        && metadata.hasChanged.getAndSet(false)
+        && !currentTopicId.get().equals(topicId)) {
+      return new PositionLost();
+    }
     positions.putAll(next);
     return rows(changes, count > assigned.size());
   }
@@ -125,8 +153,7 @@ final class TableConsumer {
 
   private void assign(Set<Partition> partitions) {
     if (consumer == null) {
-      var bytes = new ByteArrayDeserializer();
-      consumer = new KafkaConsumer<>(properties.get(), bytes, bytes);
+      consumer = new KafkaConsumer<>(properties.get(), new ByteArrayDeserializer(), metadata);
     }
     if (partitions.equals(assigned)) {
       return;
@@ -145,13 +172,8 @@ final class TableConsumer {
 
   /** Also replaces the consumer, which remembers the leader epochs of the former log. */
   void rewind() {
-    inUse.lock();
-    try {
-      disconnect();
-      positions.clear();
-    } finally {
-      inUse.unlock();
-    }
+    disconnectUnlessInUse();
+    positions.clear();
   }
 
   void wakeUp() {
@@ -165,11 +187,17 @@ final class TableConsumer {
   }
 
   private void disconnectIfClosed() {
-    if (isClosed && inUse.tryLock()) {
+    if (isClosed) {
+      disconnectUnlessInUse();
+    }
+  }
+
+  private void disconnectUnlessInUse() {
+    if (inUse.compareAndSet(false, true)) {
       try {
         disconnect();
       } finally {
-        inUse.unlock();
+        inUse.set(false);
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.hamstring.contract.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.hamstring.contract.StageType;
@@ -429,5 +430,17 @@ class WorkerConfigFormatTest {
           : number.longValue() == number.intValue() ? (Object) number.intValue() : number;
     }
     return value;
+  }
+
+  @Test
+  void aWorkerThatIgnoresLookupTablesRefusesTheStage() {
+    var plain = WorkerConfigFormat.toDocument(new WorkerSettingsBuilder().build());
+    assertThat(plain.toString()).doesNotContain("lookup");
+
+    var document =
+        WorkerConfigFormat.toDocument(new WorkerSettingsBuilder().lookupTable("a", "b").build());
+    mapAt(document, "pipeline.stage").remove("lookup_tables");
+    assertThatThrownBy(() -> WorkerConfigFormat.parse(document, Map.of()))
+        .hasMessageContaining("lookup tables (requires a worker image of 0.7.0 or later)");
   }
 }

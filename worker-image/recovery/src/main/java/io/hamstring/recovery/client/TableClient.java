@@ -29,7 +29,7 @@ public interface TableClient {
   record Rows(List<Change> records, Map<Partition, Long> positions, boolean hasMorePartitions)
       implements Read {}
 
-  /** A partition's log no longer contains the reader's position. */
+  /** The topic has another ID, or a partition's log no longer contains the reader's position. */
   record PositionLost() implements Read {}
 
   Topic describe();
@@ -49,7 +49,7 @@ public interface TableClient {
    * Continues to read with {@code read_committed}. A new partition is read from its beginning.
    * Returns as soon as a position changes, after {@link #wakeUp}, or after a few seconds.
    */
-  Read read(Set<Partition> partitions);
+  Read read(String topicId, Set<Partition> partitions);
 
   /** Forgets all positions. */
   void rewind();

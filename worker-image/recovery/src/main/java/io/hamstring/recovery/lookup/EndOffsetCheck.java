@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
  * Finds out how far a lookup table must be read, and whether its topic still has the history that
  * was read so far. It waits for the brokers, so it runs off the loop thread, one call at a time.
  *
- * <p>While the table does not change, most checks are a single request for the high watermarks.
+ * <p>Most checks are a single request for the high watermarks. A recreated topic with higher ones
+ * is noticed by the reader, which has to fetch the difference.
  */
 final class EndOffsetCheck {
 
@@ -34,15 +35,13 @@ final class EndOffsetCheck {
   private long describedAt;
   private boolean hasFailed;
 
-  /** The latest high watermarks after which the topic ID was confirmed. */
-  private Map<Partition, Long> confirmed = Map.of();
-
   sealed interface Result {}
 
   /**
    * @param lastStableOffsets empty unless they were requested
    */
-  record Ends(Map<Partition, Long> highWatermarks, Map<Partition, Long> lastStableOffsets)
+  record Ends(
+      String topicId, Map<Partition, Long> highWatermarks, Map<Partition, Long> lastStableOffsets)
       implements Result {}
 
   /** The rows that were read so far are invalid. */
@@ -77,22 +76,19 @@ final class EndOffsetCheck {
       return recreated();
     }
     var ends = client.highWatermarks(partitions);
-    if (!ends.equals(confirmed) && (!describesFirst || !shorter(ends, reached).isEmpty())) {
+    var suspects = shorter(ends, reached);
+    if (!suspects.isEmpty()) {
       if (isRecreated(now)) {
         return recreated();
       }
-      confirmed = ends;
-      ends = ends.size() < partitions.size() ? client.highWatermarks(partitions) : ends;
-    }
-    var suspects = shorter(ends, reached);
-    if (!suspects.isEmpty()) {
       ends = verified(ends, suspects);
       var truncated = shorter(ends, reached);
       if (!truncated.isEmpty()) {
         return new HistoryChanged(truncated.iterator().next() + " was truncated");
       }
     }
-    return new Ends(ends, findsTransactions ? client.lastStableOffsets(partitions) : Map.of());
+    return new Ends(
+        topicId, ends, findsTransactions ? client.lastStableOffsets(partitions) : Map.of());
   }
 
   /** Updates the metadata. A broker that lags behind can report fewer partitions. */

@@ -9,6 +9,7 @@ import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -29,6 +30,7 @@ public final class LookupManager {
   private final AssignedPartitions partitions;
   private final long limit;
   private final LongSupplier stateBytes;
+  private final BooleanSupplier hasRunningCalls;
   private final HeldInput input;
   private final LookupReporter reporter;
   private long releasedPoll = -1;
@@ -44,10 +46,12 @@ public final class LookupManager {
       AssignedPartitions partitions,
       long limit,
       LongSupplier stateBytes,
+      BooleanSupplier hasRunningCalls,
       Consumer<WorkerEvent> events) {
     this.context = context;
     this.partitions = partitions;
     this.limit = limit;
+    this.hasRunningCalls = hasRunningCalls;
     this.stateBytes = stateBytes;
     this.input = new HeldInput(partitions, context);
     this.reporter = new LookupReporter(context, input, limit, events);
@@ -73,7 +77,7 @@ public final class LookupManager {
     long released = Long.MAX_VALUE;
     for (var table : tables) {
       table.checkIfDue(input.latestPoll(), now);
-      if (table.isReadDue(now) && !(table.dropsRows() && hasRunningCalls())) {
+      if (table.isReadDue(now) && !(table.dropsRows() && hasRunningCalls.getAsBoolean())) {
         long ofState = Math.max(0, stateBytes.getAsLong() - limit / OVERDRAFT_PART);
         table.read(Math.max(0, limit - ofState - (bytes() - table.progress().bytes())));
       }
@@ -83,10 +87,6 @@ public final class LookupManager {
       releasedPoll = released;
       input.release(released);
     }
-  }
-
-  private boolean hasRunningCalls() {
-    return partitions.all().stream().anyMatch(partition -> partition.load().runningCalls() > 0);
   }
 
   /** Shortens a wait of the loop, so that it ends when the next check is due. */

@@ -50,6 +50,7 @@ final class TableFollower {
   private EndOffsetCheck check;
   private TableLoader loader;
   private Progress progress;
+  private String topicId;
   private Set<Partition> partitions;
   private Map<Partition, Long> lastStableOffsets;
   private boolean needsCheck;
@@ -163,6 +164,7 @@ final class TableFollower {
     if (result instanceof EndOffsetCheck.Ends ends) {
       checkDelay.succeeded();
       checkedPoll = poll;
+      topicId = ends.topicId();
       lastStableOffsets = ends.lastStableOffsets();
       addTarget(new Target(poll, ends.highWatermarks(), startedAt), now);
     } else if (result instanceof EndOffsetCheck.HistoryChanged changed) {
@@ -218,10 +220,11 @@ final class TableFollower {
     isReading = true;
     hasStartedLoading = true;
     var started = loader;
+    var id = topicId;
     var assigned = partitions;
     var loadEnds = progress.isLoaded() ? Map.<Partition, Long>of() : targets.getFirst().ends();
     submit(
-        () -> started.turn(assigned, loadEnds, maxBytes),
+        () -> started.turn(id, assigned, loadEnds, maxBytes),
         next -> {
           isReading = false;
           if (started == loader) {
@@ -259,9 +262,9 @@ final class TableFollower {
       }
       case POSITION_LOST -> {
         readDelay.failed(now);
-        reload("the topic no longer contains the offset that was to be read next", now);
+        reload("the topic was recreated or truncated, or has deleted unread rows", now);
       }
-      case FAILED -> readDelay.failed(now);
+      case BUSY, FAILED -> readDelay.failed(now);
     }
     releaseReachedTargets();
   }
@@ -295,6 +298,11 @@ final class TableFollower {
           ("the table requires more than the %d MiB that are available to it in each worker; raise"
                   + " the stage's memory limit or stateMemoryPercent (-Xmx in the library)")
               .formatted(exceededLimit >> 20));
+    }
+    if (dropsRows() && !targets.isEmpty() && releasedPoll >= 0) {
+      return new Delay(
+          WaitCause.TABLE_LOADING,
+          "the table is reloaded when the stage's running calls have returned; if this persists, find out what they are waiting for");
     }
     var behind = targets.isEmpty() ? Set.<Partition>of() : partitionsBehind();
     for (var partition : behind) {

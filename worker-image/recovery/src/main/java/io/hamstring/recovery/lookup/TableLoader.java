@@ -8,6 +8,7 @@ import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot.Change;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads a lookup table's topic from the beginning into its store, in turns that run off the loop
@@ -17,6 +18,7 @@ final class TableLoader {
 
   private final LookupTableStore store;
   private final TableClient client;
+  private final AtomicBoolean isWritten;
 
   /** The initial rows; null once they are in the store. */
   private ChangeTable collected;
@@ -41,6 +43,8 @@ final class TableLoader {
     /** The next record does not fit into the memory. */
     FULL,
     POSITION_LOST,
+    /** The last turn of an earlier loop is still using the store. */
+    BUSY,
     FAILED
   }
 
@@ -60,11 +64,13 @@ final class TableLoader {
       TableUnavailableException failure) {
 
     static final Progress NONE = new Progress(Stop.DONE, Map.of(), false, 0, 0, 0, null);
+    static final Progress BUSY = new Progress(Stop.BUSY, Map.of(), false, 0, 0, 0, null);
   }
 
   TableLoader(TableSource source, long hashSeed) {
     store = source.store();
     client = source.client();
+    isWritten = source.isWritten();
     collected = new ChangeTable(hashSeed);
   }
 
@@ -73,31 +79,36 @@ final class TableLoader {
    *
    * @param loadEnds the offsets at which the initial load is complete
    */
-  Progress turn(Set<Partition> partitions, Map<Partition, Long> loadEnds, long maxBytes) {
+  Progress turn(
+      String topicId, Set<Partition> partitions, Map<Partition, Long> loadEnds, long maxBytes) {
+    if (!isWritten.compareAndSet(false, true)) {
+      return Progress.BUSY;
+    }
     try {
-      if (!hasStarted) {
-        hasStarted = true;
-        client.rewind();
-        synchronized (store) {
-          if (!isCancelled) {
-            store.unload();
-          }
-        }
-      }
-      if (fetched == null) {
-        if (!(client.read(partitions) instanceof TableClient.Rows rows)) {
-          return progress(Stop.POSITION_LOST, null);
-        }
-        fetched = rows;
-        applied = 0;
-      }
-      // A restarted library processor passes the same store to a new loader.
-      synchronized (store) {
-        return progress(isCancelled ? Stop.DONE : applyFetched(loadEnds, maxBytes), null);
-      }
+      return progress(
+          isCancelled ? Stop.DONE : read(topicId, partitions, loadEnds, maxBytes), null);
     } catch (TableUnavailableException failure) {
       return progress(Stop.FAILED, failure);
+    } finally {
+      isWritten.set(false);
     }
+  }
+
+  private Stop read(
+      String topicId, Set<Partition> partitions, Map<Partition, Long> loadEnds, long maxBytes) {
+    if (!hasStarted) {
+      hasStarted = true;
+      client.rewind();
+      store.unload();
+    }
+    if (fetched == null) {
+      if (!(client.read(topicId, partitions) instanceof TableClient.Rows rows)) {
+        return Stop.POSITION_LOST;
+      }
+      fetched = rows;
+      applied = 0;
+    }
+    return applyFetched(loadEnds, maxBytes);
   }
 
   private Stop applyFetched(Map<Partition, Long> loadEnds, long maxBytes) {
@@ -152,7 +163,7 @@ final class TableLoader {
         failure);
   }
 
-  /** Keeps a running turn from modifying the store. Safe to call from any thread. */
+  /** Keeps a turn that has not begun from modifying the store. Safe to call from any thread. */
   void cancel() {
     isCancelled = true;
   }

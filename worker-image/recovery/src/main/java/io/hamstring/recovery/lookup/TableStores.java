@@ -4,23 +4,29 @@ import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.recovery.client.TableClient;
 import io.hamstring.stage.LookupTableStore;
 import io.hamstring.stage.LookupTables;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** The stores of a stage's lookup tables. The stage receives them before a loop fills them. */
 public final class TableStores {
 
-  private final Map<LookupTableSettings, LookupTableStore> stores = new LinkedHashMap<>();
+  private final List<Table> tables;
 
-  public TableStores(List<LookupTableSettings> tables) {
-    tables.forEach(table -> stores.put(table, new LookupTableStore(table.name())));
+  private record Table(LookupTableStore store, AtomicBoolean isWritten, String topic) {}
+
+  public TableStores(List<LookupTableSettings> settings) {
+    tables =
+        settings.stream()
+            .map(
+                one ->
+                    new Table(new LookupTableStore(one.name()), new AtomicBoolean(), one.topic()))
+            .toList();
   }
 
   /** The read-only views for the stage's {@code init}. */
   public LookupTables forStage() {
-    return LookupTables.of(stores.values());
+    return LookupTables.of(tables.stream().map(Table::store).toList());
   }
 
   /**
@@ -29,10 +35,11 @@ public final class TableStores {
    * @param clients creates a client for a topic
    */
   public List<TableSource> sources(Function<String, TableClient> clients) {
-    return stores.keySet().stream()
+    return tables.stream()
         .map(
             table ->
-                new TableSource(stores.get(table), table.topic(), clients.apply(table.topic())))
+                new TableSource(
+                    table.store(), table.isWritten(), table.topic(), clients.apply(table.topic())))
         .toList();
   }
 }

@@ -98,6 +98,11 @@ final class LaneExecutor implements RunningBatches {
     return running.size() == 0 && !results.hasFinishedCalls();
   }
 
+  /** Includes the calls for partitions that the worker has lost. */
+  boolean hasRunningCalls() {
+    return running.size() > 0;
+  }
+
   @Override
   public long nanosOverdue(long now) {
     return running.nanosOverdue(now);

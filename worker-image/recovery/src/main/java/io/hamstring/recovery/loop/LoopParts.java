@@ -108,6 +108,7 @@ final class LoopParts {
             partitions,
             context.memoryBudget().state(stage.stateMemory()),
             this::stateBytes,
+            this::hasRunningCalls,
             events);
     stateManager =
         new StateManager(stage, processor, context, clients, partitions, lookup::bytes, events);
@@ -265,6 +266,10 @@ final class LoopParts {
   void announce(WorkerEvent event) {
     report.publish();
     events.accept(event);
+  }
+
+  private boolean hasRunningCalls() {
+    return executor.hasRunningCalls();
   }
 
   private long stateBytes() {

@@ -94,7 +94,10 @@ final class TimestampOrder {
     boolean mustWait = false;
     for (var each : partitions) {
       var known = progressOf(each);
-      if (mayHaveOlder(each, time)) {
+      if (each.tableHold.holdsFirstRecord() && mayHaveOlder(each, time)) {
+        // A lookup table delays all partitions alike, so this wait has no time limit.
+        mustWait = true;
+      } else if (mayHaveOlder(each, time)) {
         known.awaitedSince = OptionalLong.of(known.awaitedSince.orElse(now));
         mustWait |= now - known.awaitedSince.getAsLong() < MAX_WAIT;
       } else {

@@ -14,6 +14,7 @@ import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.OutputRecord;
@@ -55,6 +56,7 @@ final class Scenario {
 
   RecordLimits recordLimits = RecordLimits.NONE;
   StateDecision onStateMismatch;
+  List<TableSource> tables = List.of();
   OnPoison onPoison = new OnPoison(2, DEAD, OnPoison.Then.STOP);
   BatchSettings batch =
       new BatchSettings(
@@ -115,6 +117,7 @@ final class Scenario {
             kafka,
             new Incarnation("ns", "pipe", "stage", pod, restart),
             settings(),
+            tables,
             processor,
             memoryBudget);
     workers.add(worker);

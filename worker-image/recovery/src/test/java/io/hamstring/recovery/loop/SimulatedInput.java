@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiConsumer;
 
 /** The input of a simulation, and what an undisturbed worker makes of each record. */
 final class SimulatedInput {
@@ -39,6 +40,9 @@ final class SimulatedInput {
    * @param output null if it has none
    */
   private record Entry(InputRecord record, Plant plant, String output) {}
+
+  /** Gets the partition and the offset of each record that is about to be written. */
+  BiConsumer<Partition, Long> beforeWrite = (partition, offset) -> {};
 
   private final SimulatedKafka kafka;
   private final boolean hasBurst;
@@ -177,6 +181,7 @@ final class SimulatedInput {
 
   private void write(Partition partition, int offset) {
     var entry = entry(partition, offset);
+    beforeWrite.accept(partition, (long) offset);
     if (entry.record() == null) {
       kafka.writeGap(partition);
     } else {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The code that runs in one start of a simulated worker. It wraps the workload's stage with calls
@@ -27,6 +28,9 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   private static final Duration SLOW_RECORD = Duration.ofMillis(150);
 
   private static final byte[] OVERSIZED = new byte[1 << 20];
+
+  /** Gets each record that reaches the stage. */
+  Consumer<InputRecord> beforeCall = record -> {};
 
   private final StageSimulation simulation;
   private final StageProcessor<S> stage;
@@ -222,6 +226,7 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   /** Returns what the call throws, or null. */
   private Exception callService(Lane lane, InputRecord record) {
     checkOrder(lane, record);
+    beforeCall.accept(record);
     var plant = simulation.input.plant(record);
     if (plant == SimulatedInput.Plant.CRASHES) {
       throw new SimulatedWorker.ProcessCrash();

@@ -15,6 +15,7 @@ import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.commit.ProcessedBatch;
+import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Partition;
@@ -85,6 +86,11 @@ final class SimulatedStage {
     /** The processor for the next start of a worker. */
     StageProcessor<?> next();
 
+    /** The lookup tables of the processor that {@link #next} has returned last. */
+    default List<TableSource> tables() {
+      return List.of();
+    }
+
     /** What the workers do about state that does not match; null to wait. */
     default StateDecision onStateMismatch() {
       return null;
@@ -116,8 +122,11 @@ final class SimulatedStage {
 
   private SimulatedWorker worker(String pod, long restart) {
     var incarnation = new Incarnation("ns", "pipe", "stage", pod, restart);
+    var settings = settings();
+    var processor = programs.next();
     var worker =
-        new SimulatedWorker(kafka, incarnation, settings(), programs.next(), setup.memoryBudget());
+        new SimulatedWorker(
+            kafka, incarnation, settings, programs.tables(), processor, setup.memoryBudget());
     if (stable) {
       worker.client.stopFaults();
     }

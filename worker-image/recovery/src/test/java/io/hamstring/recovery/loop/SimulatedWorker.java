@@ -9,9 +9,11 @@ import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.context.CopyLimits;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.plan.BackOffPolicy;
 import io.hamstring.recovery.plan.RecoveryStep;
 import io.hamstring.recovery.runtime.ThreadStack;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedClientFactory;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Partition;
@@ -132,13 +134,23 @@ final class SimulatedWorker implements LoopContext {
       WorkerSettings settings,
       StageProcessor<?> processor,
       MemoryBudget memoryBudget) {
+    this(kafka, incarnation, settings, List.of(), processor, memoryBudget);
+  }
+
+  SimulatedWorker(
+      SimulatedKafka kafka,
+      Incarnation incarnation,
+      WorkerSettings settings,
+      List<TableSource> tables,
+      StageProcessor<?> processor,
+      MemoryBudget memoryBudget) {
     this.kafka = kafka;
     this.maxCalls = settings.stage().maxCalls();
     this.memoryBudget = memoryBudget;
     this.incarnation = incarnation;
     this.client = kafka.client(incarnation, settings.stage().inputs());
     this.processingLoop =
-        new ProcessingLoop(settings, incarnation, client, processor, this, this::note);
+        new ProcessingLoop(settings, incarnation, client, tables, processor, this, this::note);
     processingLoop.start();
   }
 
@@ -151,6 +163,11 @@ final class SimulatedWorker implements LoopContext {
     // A step can interrupt a task of this worker.
     var interruptedTask = client.taskTime;
     client.taskTime = Duration.ZERO;
+    if (!lookups.isEmpty() && kafka.random().nextBoolean()) {
+      client.taskTime = kafka.responseTimes.of(Request.LEADER_OFFSETS);
+      lookups.remove(kafka.random().nextInt(lookups.size())).run();
+      client.taskTime = Duration.ZERO;
+    }
     switch (kafka.random().nextInt(4)) {
       case 0, 1 -> runLoopOnce();
       case 2 -> transact();

@@ -2,6 +2,7 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WaitKind;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.partition.PartitionPhase;
@@ -110,6 +111,9 @@ final class SimulationRules {
   private boolean isTrue(SimulatedWorker worker, Partition partition, PartitionWait wait) {
     if (wait.cause() == WaitCause.UNDECIDED) {
       return hasFailed(partition, wait);
+    }
+    if (WaitKind.of(wait) == WaitKind.LOOKUP_TABLE) {
+      return simulation.table != null && simulation.table.mayCause(wait.cause());
     }
     if (wait.cause() != null) {
       return workload.mayWait(partition, wait.cause());

@@ -11,6 +11,7 @@ import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.loop.PathCounts.CorePath;
 import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.partition.PartitionPhase;
@@ -62,6 +63,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
   final SimulatedService service;
   final SimulatedLimit limit;
   final PathCounts paths = new PathCounts();
+
+  /** Null if the stage has no lookup table. */
+  final TableWrites table;
 
   private final Workload workload;
   private final Random staleness;
@@ -129,7 +133,8 @@ public final class StageSimulation implements SimulatedStage.Programs {
     }
   }
 
-  private StageSimulation(RebalanceProtocol protocol, long seed) {
+  private StageSimulation(RebalanceProtocol protocol, long seed, TableWrites table) {
+    this.table = table;
     var random = new Random(new SplittableRandom(seed).nextLong() + protocol.ordinal());
     workload = WORKLOADS.get((int) (seed % WORKLOADS.size())).apply(random);
     rejectsDataErrors = seed % 3 == 1;
@@ -153,6 +158,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
     kafka.loseAbortMarkers(8, new Random(seed));
     kafka.maxFetchRecords(traits.growsBatches() ? 400 : traits.hasBacklog() ? 100 : 20);
     input = new SimulatedInput(kafka, workload, PARTITIONS, traits, limit.current() > 0, random);
+    if (table != null) {
+      input.beforeWrite = table::writeRowFor;
+    }
     service = new SimulatedService(this);
     rules = new SimulationRules(this, workload);
     kafka.rejectOutputs(input::isTooLarge);
@@ -172,7 +180,12 @@ public final class StageSimulation implements SimulatedStage.Programs {
    * @throws Error if a rule is violated
    */
   public static PathCounts run(RebalanceProtocol protocol, long seed) {
-    var simulation = new StageSimulation(protocol, seed);
+    return run(protocol, seed, null);
+  }
+
+  /** Runs the simulation for a stage that reads this lookup table. */
+  static PathCounts run(RebalanceProtocol protocol, long seed, TableWrites table) {
+    var simulation = new StageSimulation(protocol, seed, table);
     simulation.runWithFaults();
     simulation.runUntilRest();
     return simulation.paths;
@@ -203,6 +216,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
       input.writeUpTo(traits.offsets() * (STEPS_WITH_FAULTS + step + 1) / (2 * STEPS_WITH_FAULTS));
       disturb();
       workload.disturb(this);
+      if (table != null) {
+        table.disturb(kafka);
+      }
       step();
     }
   }
@@ -211,6 +227,9 @@ public final class StageSimulation implements SimulatedStage.Programs {
     hasFaults = false;
     input.writeRest();
     service.mend();
+    if (table != null) {
+      table.mend();
+    }
     kafka.staleLeaders.reconnect();
     kafka.staleLeaders.otherBrokersRespond = true;
     kafka.staleCoordinator.reconnect();
@@ -397,6 +416,11 @@ public final class StageSimulation implements SimulatedStage.Programs {
   public StageProcessor<?> next() {
     nextProgram = new SimulatedProgram<>(this, workload.processor());
     return nextProgram;
+  }
+
+  @Override
+  public List<TableSource> tables() {
+    return table == null ? List.of() : List.of(table.sourceFor(nextProgram));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -152,12 +153,7 @@ final class VersionProof {
       countTraffic(now);
     }
     var judged = busy.stream().filter(partition -> !tolerated.contains(partition)).toList();
-    if (report.recovery() == null && !isRestoring(report)) {
-      if (hasLostLongWait(report, now)) {
-        restartTrial();
-      }
-      countWaits(judged, elapsed, now);
-    }
+    countTime(report, judged, elapsed, now);
 
     var trouble = troubleIn(report, judged);
     if (trouble.isPresent()) {
@@ -184,6 +180,23 @@ final class VersionProof {
     return longestWait().compareTo(limit) < 0
         ? Optional.empty()
         : Optional.of(Failure.timeout(limit, stuckRecord(judged)));
+  }
+
+  /** Time during which the worker waits for a lookup table counts neither for nor against it. */
+  private void countTime(
+      WorkerReport report, List<PartitionReport> judged, Duration elapsed, Duration now) {
+    boolean waitsForTable =
+        report.diagnostics().problem(WorkerProblem.Kind.LOOKUP_TABLE).isPresent();
+    if (report.recovery() == null && !isRestoring(report)) {
+      if (hasLostLongWait(report, now)) {
+        restartTrial();
+      }
+      countWaits(judged, waitsForTable ? Duration.ZERO : elapsed, now);
+    }
+    // A stage that keeps committing is only slowed down by its table, so its trial continues.
+    if (waitsForTable && trialStart != null && !hasCommittedSince(now.minus(MAX_TROUBLE))) {
+      trialStart = trialStart.plus(elapsed);
+    }
   }
 
   private void advanceTrial(TrialCriteria criteria, boolean hasToleratedFailures, Duration now) {

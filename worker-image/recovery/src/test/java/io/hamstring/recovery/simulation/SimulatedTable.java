@@ -1,0 +1,186 @@
+package io.hamstring.recovery.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.hamstring.recovery.client.LogEnd;
+import io.hamstring.recovery.client.TableClient;
+import io.hamstring.recovery.client.TableUnavailableException;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.StateSnapshot.Change;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
+
+/** The topic of a lookup table. Each partition can have one open transaction. */
+public final class SimulatedTable {
+
+  public static final String TOPIC = "table";
+
+  /** What every request fails with; null while the topic is available. */
+  public TableUnavailableException failure;
+
+  /** The high watermarks that a stale leader reports, by partition. */
+  public final Map<Integer, Long> staleEnds = new HashMap<>();
+
+  public boolean canVerifyEnds = true;
+
+  /** Simulates a defective client that requests last stable offsets instead of high watermarks. */
+  public boolean hidesOpenTransactions;
+
+  public int highWatermarkRequests;
+
+  private final Random random;
+
+  /** An entry is null for a marker or an aborted record. */
+  private final List<List<Change>> logs = new ArrayList<>();
+
+  /** The offsets of each partition's open transaction. */
+  private final Map<Integer, List<Integer>> open = new HashMap<>();
+
+  private int id;
+
+  public SimulatedTable(int partitions, long seed) {
+    random = new Random(seed);
+    recreate(partitions);
+  }
+
+  public void recreate(int partitions) {
+    id++;
+    logs.clear();
+    open.clear();
+    addPartitions(partitions);
+  }
+
+  /** Increases the number of partitions to {@code partitions}. */
+  public void addPartitions(int partitions) {
+    while (logs.size() < partitions) {
+      logs.add(new ArrayList<>());
+    }
+  }
+
+  /** Key and value may be null. */
+  public void write(int partition, String key, String value) {
+    logs.get(partition).add(new Change(bytes(key), bytes(value)));
+  }
+
+  public void writeInTransaction(int partition, String key, String value) {
+    open.computeIfAbsent(partition, first -> new ArrayList<>()).add(logs.get(partition).size());
+    write(partition, key, value);
+  }
+
+  /** Ends the partition's transaction, if it has one. */
+  public void writeMarker(int partition, boolean commits) {
+    var offsets = open.remove(partition);
+    if (offsets != null) {
+      offsets.stream()
+          .filter(any -> !commits)
+          .forEach(offset -> logs.get(partition).set(offset, null));
+      logs.get(partition).add(null);
+    }
+  }
+
+  public void truncate(int partition, int end) {
+    logs.get(partition).subList(end, logs.get(partition).size()).clear();
+  }
+
+  private long stableEnd(int partition) {
+    return open.containsKey(partition) ? open.get(partition).get(0) : logs.get(partition).size();
+  }
+
+  private static byte[] bytes(String text) {
+    return text == null ? null : text.getBytes(UTF_8);
+  }
+
+  public TableClient newClient() {
+    return new Client();
+  }
+
+  private final class Client implements TableClient {
+    private final Map<Partition, Long> positions = new HashMap<>();
+
+    private void requireAvailable(Set<Partition> partitions) {
+      if (failure != null) {
+        throw failure;
+      }
+      if (partitions.size() > logs.size()) {
+        throw TableUnavailableException.unreachable("a partition is unknown");
+      }
+    }
+
+    private Map<Partition, Long> offsets(Set<Partition> partitions, IntToLongFunction offset) {
+      requireAvailable(partitions);
+      return partitions.stream()
+          .collect(Collectors.toMap(one -> one, one -> offset.applyAsLong(one.number())));
+    }
+
+    @Override
+    public Topic describe() {
+      requireAvailable(Set.of());
+      return new Topic("id-" + id, logs.size());
+    }
+
+    @Override
+    public Map<Partition, Long> highWatermarks(Set<Partition> partitions) {
+      highWatermarkRequests++;
+      return hidesOpenTransactions
+          ? lastStableOffsets(partitions)
+          : offsets(
+              partitions, number -> staleEnds.getOrDefault(number, (long) logs.get(number).size()));
+    }
+
+    @Override
+    public Map<Partition, Long> lastStableOffsets(Set<Partition> partitions) {
+      return offsets(partitions, SimulatedTable.this::stableEnd);
+    }
+
+    @Override
+    public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions) {
+      return partitions.stream()
+          .filter(any -> canVerifyEnds)
+          .collect(
+              Collectors.toMap(one -> one, one -> new LogEnd(logs.get(one.number()).size(), -1)));
+    }
+
+    /** Reads a random number of records from one partition, so that the reader often lags. */
+    @Override
+    public Read read(String topicId, Set<Partition> partitions) {
+      requireAvailable(partitions);
+      var partition = new Partition(TOPIC, random.nextInt(partitions.size()));
+      var log = logs.get(partition.number());
+      long from = positions.getOrDefault(partition, 0L);
+      long to = Math.min(stableEnd(partition.number()), from + random.nextInt(200));
+      boolean isRecreated = !topicId.equals("id-" + id);
+      if (to > from && isRecreated) {
+        return new PositionLost();
+      }
+      // The fetch of a shorter log can still be waiting when a check finds the log's end.
+      to = Math.max(from, to);
+      positions.put(partition, to);
+      var records = to == from ? List.<Change>of() : log.subList((int) from, (int) to);
+      return new Rows(
+          records.stream().filter(record -> record != null).toList(),
+          Map.copyOf(positions),
+          logs.size() > partitions.size());
+    }
+
+    @Override
+    public void rewind() {
+      positions.clear();
+    }
+
+    @Override
+    public void wakeUp() {
+      // Nothing waits.
+    }
+
+    @Override
+    public void close() {
+      // There are no connections.
+    }
+  }
+}
