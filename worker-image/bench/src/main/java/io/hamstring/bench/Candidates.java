@@ -83,7 +83,9 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
 
   /** The candidates with these names, or the standard ones if no names are given. */
   List<Candidate> select(Collection<String> names) {
-    return names.isEmpty() ? standard : all().filter(one -> names.contains(one.name())).toList();
+    return names.isEmpty()
+        ? standard
+        : all().filter(candidate -> names.contains(candidate.name())).toList();
   }
 
   private static Candidates transforming(ClientSettings clients) {
@@ -104,8 +106,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
     var oneThread = StreamsCandidate.PREFIX + 1;
     var usual = transforming(clients);
     var standard = new ArrayList<>(usual.select(List.of(LibraryCandidate.DEFAULT)));
-    usual.all().filter(one -> one.name().startsWith(oneThread)).forEach(standard::add);
-    var optional = usual.all().filter(one -> !standard.contains(one)).toList();
+    usual.all().filter(candidate -> candidate.name().startsWith(oneThread)).forEach(standard::add);
+    var optional = usual.all().filter(candidate -> !standard.contains(candidate)).toList();
     standard.add(
         LibraryCandidate.mapping(
             LibraryCandidate.FAST + LibraryCandidate.DEFAULT,
@@ -132,7 +134,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
    */
   private Candidates withBareLoops() {
     Predicate<Candidate> runs =
-        one -> standard.contains(one) || one.name().startsWith(PlainLoop.SERIAL_100);
+        candidate ->
+            standard.contains(candidate) || candidate.name().startsWith(PlainLoop.SERIAL_100);
     return new Candidates(all().filter(runs).toList(), all().filter(runs.negate()).toList());
   }
 

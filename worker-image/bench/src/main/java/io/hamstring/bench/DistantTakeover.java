@@ -138,7 +138,7 @@ final class DistantTakeover {
         .atMost(Duration.ofMinutes(1))
         .until(
             () ->
-                kafka.committedOffsets(input).values().stream().mapToLong(one -> one).sum()
+                kafka.committedOffsets(input).values().stream().mapToLong(offset -> offset).sum()
                     == written);
     var values = new ArrayList<Integer>();
     kafka.read(output, record -> values.add(Integer.valueOf(new String(record.value(), UTF_8))));

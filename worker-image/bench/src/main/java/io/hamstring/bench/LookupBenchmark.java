@@ -55,15 +55,17 @@ record LookupBenchmark(
         new ThroughputMeasurement(
             broker, folder, ORDERS, MAX_ORDERS_PER_SECOND, schedule.warmUp(), schedule.window())) {
       Function<Candidate, Entry<Throughput>> entry =
-          one ->
+          candidate ->
               new Entry<>(
-                  one.name(), time -> measurement.measure(one, merchants.newCheck(ORDERS), time));
+                  candidate.name(),
+                  time -> measurement.measure(candidate, merchants.newCheck(ORDERS), time));
       var peers = candidates.streams().withEachSetting().stream().map(entry).toList();
       var best =
           new Rounds<>(runner.run(peers, schedule.forChoice(), " (choice)"), Throughput::candidate)
               .best(StreamsCandidate.PREFIX, Throughput::recordsPerSecond)
               .orElseThrow();
-      var peer = peers.stream().filter(one -> one.name().equals(best)).findFirst().orElseThrow();
+      var peer =
+          peers.stream().filter(setting -> setting.name().equals(best)).findFirst().orElseThrow();
       var entries =
           List.of(peer, entry.apply(candidates.table()), entry.apply(candidates.hashMap()));
       var rounds = new Rounds<>(runner.run(entries, schedule), Throughput::candidate);
@@ -97,7 +99,10 @@ record LookupBenchmark(
       var candidates = new LookupCandidates(merchants, clients);
       var entries =
           List.of(candidates.table(), candidates.streams()).stream()
-              .map(one -> new Entry<>(one.name(), time -> measurement.measure(one, merchants)))
+              .map(
+                  candidate ->
+                      new Entry<>(
+                          candidate.name(), time -> measurement.measure(candidate, merchants)))
               .toList();
       var rounds = new Rounds<>(runner.run(entries, turns), Load::candidate);
       for (var name : rounds.candidates()) {
@@ -126,10 +131,10 @@ record LookupBenchmark(
     var entries =
         List.of(candidates.table(), candidates.hashMap()).stream()
             .map(
-                one ->
+                candidate ->
                     new Entry<>(
-                        one.name(),
-                        time -> measurement.measure(one, merchants.newCheck(ORDERS), time)))
+                        candidate.name(),
+                        time -> measurement.measure(candidate, merchants.newCheck(ORDERS), time)))
             .toList();
     var rounds = new Rounds<>(runner.run(entries, schedule), LightLoad::candidate);
     for (var name : rounds.candidates()) {

@@ -26,9 +26,9 @@ record PeerChoice<R>(RoundRunner<R> runner, Function<List<List<R>>, List<Ratio>>
     var rounds = runner.run(entries, schedule.forChoice(), " (choice)");
     var best = ratiosOf.apply(rounds).stream().map(Ratio::reference).toList();
     boolean hasBestPeer =
-        entries.stream().anyMatch(one -> isPeer(one) && best.contains(one.name()));
+        entries.stream().anyMatch(entry -> isPeer(entry) && best.contains(entry.name()));
     return hasBestPeer
-        ? entries.stream().filter(one -> !isPeer(one) || best.contains(one.name())).toList()
+        ? entries.stream().filter(entry -> !isPeer(entry) || best.contains(entry.name())).toList()
         : entries;
   }
 

@@ -21,13 +21,13 @@ record Schedule(
   private static final Duration STEADY_STATE = Duration.ofSeconds(1);
 
   /** The warm-up for sidecar workloads, whose worker is a new JVM in each run. */
-  private static final Duration NEW_JVM = Duration.ofSeconds(25);
+  private static final Duration NEW_JVM_WARM_UP = Duration.ofSeconds(25);
 
   /**
    * A shorter warm-up for comparing two new worker JVMs with each other, which need not be fully
    * compiled.
    */
-  private static final Duration NEW_JVMS_OF_EQUALS = Duration.ofSeconds(10);
+  private static final Duration NEW_JVM_PAIR_WARM_UP = Duration.ofSeconds(10);
 
   private static final WarmUp.Length UNTIL_STEADY = new WarmUp.Length(2, 4);
 
@@ -35,11 +35,11 @@ record Schedule(
    * A longer warm-up for the first workload, which also JIT-compiles the code that all workloads
    * share.
    */
-  private static final WarmUp.Length OF_FIRST_WORKLOAD = new WarmUp.Length(2, 8);
+  private static final WarmUp.Length FIRST_WORKLOAD_WARM_UP = new WarmUp.Length(2, 8);
 
   /** Workloads that wait for a service vary less, so they have fewer rounds with longer windows. */
   static Schedule of(Workload workload, int rounds, Duration window, boolean isFirst) {
-    var steady = isFirst ? OF_FIRST_WORKLOAD : UNTIL_STEADY;
+    var steady = isFirst ? FIRST_WORKLOAD_WARM_UP : UNTIL_STEADY;
     int fewer = (rounds + 1) / 2;
     return switch (workload) {
       case TRANSFORM, MALFORMED, LARGE ->
@@ -49,9 +49,9 @@ record Schedule(
       case SLOW, SKEWED -> new Schedule(0, steady, fewer, STEADY_STATE, window.multipliedBy(2));
       case KEYS ->
           new Schedule(
-              0, WarmUp.Length.exactly(0), fewer, NEW_JVMS_OF_EQUALS, window.multipliedBy(2));
+              0, WarmUp.Length.exactly(0), fewer, NEW_JVM_PAIR_WARM_UP, window.multipliedBy(2));
       case SIDECAR, ENRICH ->
-          new Schedule(0, WarmUp.Length.exactly(0), fewer, NEW_JVM, window.multipliedBy(2));
+          new Schedule(0, WarmUp.Length.exactly(0), fewer, NEW_JVM_WARM_UP, window.multipliedBy(2));
     };
   }
 

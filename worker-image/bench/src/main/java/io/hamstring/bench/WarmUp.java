@@ -50,8 +50,9 @@ final class WarmUp {
         compilingShare <= MAX_COMPILING_SHARE
             && speeds.entrySet().stream()
                 .noneMatch(
-                    one ->
-                        one.getValue() > CLEAR_GAIN * bestSpeeds.getOrDefault(one.getKey(), 0.0));
+                    speed ->
+                        speed.getValue()
+                            > CLEAR_GAIN * bestSpeeds.getOrDefault(speed.getKey(), 0.0));
     speeds.forEach((candidate, speed) -> bestSpeeds.merge(candidate, speed, Math::max));
   }
 }

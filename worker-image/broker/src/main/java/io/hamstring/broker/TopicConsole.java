@@ -101,13 +101,13 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
   /**
    * Prints all committed records, each in a line, until no more arrive.
    *
-   * @param patience how long to wait for the first record
+   * @param firstRecordTimeout how long to wait for the first record
    */
-  void show(OutputStream out, Duration patience) throws IOException {
+  void show(OutputStream out, Duration firstRecordTimeout) throws IOException {
     long shown = 0;
     try (var consumer = consumer()) {
       consumer.assign(partitions(consumer));
-      long end = System.nanoTime() + patience.toNanos();
+      long end = System.nanoTime() + firstRecordTimeout.toNanos();
       while (System.nanoTime() - end < 0) {
         for (var record : consumer.poll(POLL_TIMEOUT)) {
           out.write(line(record));
@@ -123,7 +123,7 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
     if (shown == 0) {
       throw new IOException(
           "%s has no committed record after %d s; see: kubectl describe hpl"
-              .formatted(topic, patience.toSeconds()));
+              .formatted(topic, firstRecordTimeout.toSeconds()));
     }
   }
 

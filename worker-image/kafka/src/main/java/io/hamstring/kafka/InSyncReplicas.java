@@ -67,7 +67,7 @@ record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
       }
     }
     var worst =
-        Collections.min(topic.partitions(), Comparator.comparingInt(one -> one.isr().size()));
+        Collections.min(topic.partitions(), Comparator.comparingInt(info -> info.isr().size()));
     int inSync = worst.isr().size();
     if (inSync >= worst.replicas().size()) {
       return Optional.empty();

@@ -111,7 +111,7 @@ public final class BrokerRelay implements AutoCloseable {
   public static BrokerRelay intercepting(
       String servers, String server, Interceptor interceptor, Executor threads) throws IOException {
     return new BrokerRelay(
-        servers, null, threads, each -> each.equals(server) ? interceptor : FORWARD);
+        servers, null, threads, target -> target.equals(server) ? interceptor : FORWARD);
   }
 
   /**

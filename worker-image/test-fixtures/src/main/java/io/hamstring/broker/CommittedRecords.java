@@ -29,12 +29,13 @@ public final class CommittedRecords {
     try (var consumer = new KafkaConsumer<>(settings, bytes, bytes)) {
       var partitions =
           consumer.partitionsFor(topic).stream()
-              .map(one -> new TopicPartition(topic, one.partition()))
+              .map(info -> new TopicPartition(topic, info.partition()))
               .toList();
       consumer.assign(partitions);
       var ends = consumer.endOffsets(partitions);
       var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-      while (partitions.stream().anyMatch(one -> consumer.position(one) < ends.get(one))) {
+      while (partitions.stream()
+          .anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
         consumer.poll(Duration.ofMillis(100)).forEach(records::add);
       }
       return records;

@@ -141,8 +141,8 @@ public final class ResourceValidator {
   }
 
   /** Whether either name is a prefix of the other, ignoring case. */
-  private static boolean isSimilar(String one, String other) {
-    return one.regionMatches(true, 0, other, 0, Math.min(one.length(), other.length()));
+  private static boolean isSimilar(String left, String right) {
+    return left.regionMatches(true, 0, right, 0, Math.min(left.length(), right.length()));
   }
 
   private String explain(FieldError error, JsonNode resource) {

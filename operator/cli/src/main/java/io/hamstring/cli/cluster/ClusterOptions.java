@@ -151,11 +151,11 @@ public final class ClusterOptions {
         : all.stream()
             .limit(MAX_SUGGESTIONS)
             .map(
-                one ->
+                pipeline ->
                     "'-n "
-                        + one.getMetadata().getNamespace()
+                        + pipeline.getMetadata().getNamespace()
                         + " "
-                        + one.getMetadata().getName()
+                        + pipeline.getMetadata().getName()
                         + "'")
             .collect(Collectors.joining(", ", "; try ", ""));
   }

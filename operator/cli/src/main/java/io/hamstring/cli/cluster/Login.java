@@ -204,8 +204,10 @@ final class Login {
       plugin
           .getEnv()
           .forEach(
-              each ->
-                  builder.environment().put(each.getName(), Objects.toString(each.getValue(), "")));
+              variable ->
+                  builder
+                      .environment()
+                      .put(variable.getName(), Objects.toString(variable.getValue(), "")));
     }
     if (isInteractive) {
       builder.redirectInput(Redirect.INHERIT);

@@ -102,10 +102,11 @@ record ProxyRoute(String origin, HostAndPort address, String login) {
     if (!InetAddresses.isInetAddress(network) || !InetAddresses.isInetAddress(host)) {
       return false;
     }
-    var one = InetAddresses.forString(network).getAddress();
-    var other = InetAddresses.forString(host).getAddress();
-    var difference = new BigInteger(1, one).xor(new BigInteger(1, other));
-    return one.length == other.length && difference.bitLength() <= one.length * Byte.SIZE - bits;
+    var networkBytes = InetAddresses.forString(network).getAddress();
+    var hostBytes = InetAddresses.forString(host).getAddress();
+    var difference = new BigInteger(1, networkBytes).xor(new BigInteger(1, hostBytes));
+    return networkBytes.length == hostBytes.length
+        && difference.bitLength() <= networkBytes.length * Byte.SIZE - bits;
   }
 
   private static Optional<HostAndPort> hostAndPort(String text) {

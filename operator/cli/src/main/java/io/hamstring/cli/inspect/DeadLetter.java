@@ -56,7 +56,9 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
     var firstTopic =
         DeadLetterReplay.firstTopic(
             settings,
-            headers.stream().map(one -> new RecordHeader(one.key(), one.value())).toList());
+            headers.stream()
+                .map(header -> new RecordHeader(header.key(), header.value()))
+                .toList());
     return RecordJson.content(
             record.key(),
             record.value(),

@@ -141,17 +141,20 @@ final class TopicReader implements AutoCloseable {
       consumer
           .offsetsForTimes(
               partitions.stream()
-                  .collect(Collectors.toMap(one -> one, one -> since.toEpochMilli())))
-          .forEach((one, found) -> starts.put(one, found == null ? ends.get(one) : found.offset()));
+                  .collect(
+                      Collectors.toMap(partition -> partition, partition -> since.toEpochMilli())))
+          .forEach(
+              (partition, found) ->
+                  starts.put(partition, found == null ? ends.get(partition) : found.offset()));
     }
     var ranges =
         partitions.stream()
             .map(
-                one ->
+                partition ->
                     new Range(
-                        one,
-                        Math.max(starts.get(one), firstOffset.applyAsLong(one)),
-                        ends.get(one)))
+                        partition,
+                        Math.max(starts.get(partition), firstOffset.applyAsLong(partition)),
+                        ends.get(partition)))
             .filter(range -> range.start() < range.end())
             .toList();
     ranges.forEach(range -> progress.expect(range.end() - range.start()));
@@ -164,13 +167,16 @@ final class TopicReader implements AutoCloseable {
    */
   private Map<TopicPartition, Long> stableEnds(String topic, List<TopicPartition> partitions) {
     var latest =
-        partitions.stream().collect(Collectors.toMap(one -> one, one -> OffsetSpec.latest()));
+        partitions.stream()
+            .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
     var written = await(admin.listOffsets(latest).all());
     long deadline = System.nanoTime() + TRANSACTION_WAIT.toNanos();
     while (true) {
       var ends = consumer.endOffsets(partitions);
-      ToLongFunction<TopicPartition> hidden = one -> written.get(one).offset() - ends.get(one);
-      var behind = partitions.stream().filter(one -> hidden.applyAsLong(one) > 0).toList();
+      ToLongFunction<TopicPartition> hidden =
+          partition -> written.get(partition).offset() - ends.get(partition);
+      var behind =
+          partitions.stream().filter(partition -> hidden.applyAsLong(partition) > 0).toList();
       if (behind.isEmpty()) {
         return ends;
       }
@@ -192,7 +198,7 @@ final class TopicReader implements AutoCloseable {
                 records,
                 partitions.size() == 1 ? "" : "s",
                 partitions.stream()
-                    .map(one -> Integer.toString(one.partition()))
+                    .map(partition -> Integer.toString(partition.partition()))
                     .collect(Collectors.joining(", ")),
                 topic));
   }
@@ -216,7 +222,7 @@ final class TopicReader implements AutoCloseable {
 
   private <T> T await(KafkaFuture<T> answer) {
     try {
-      if (!hasOwnTimeout && !endsSoon(answer) && !isKafkaResponding()) {
+      if (!hasOwnTimeout && !completesInFirstResponseTime(answer) && !isKafkaResponding()) {
         throw new TimeoutException("no broker has responded");
       }
       return answer.get();
@@ -229,7 +235,7 @@ final class TopicReader implements AutoCloseable {
     }
   }
 
-  private static boolean endsSoon(KafkaFuture<?> answer)
+  private static boolean completesInFirstResponseTime(KafkaFuture<?> answer)
       throws ExecutionException, InterruptedException {
     return answer
         .toCompletionStage()

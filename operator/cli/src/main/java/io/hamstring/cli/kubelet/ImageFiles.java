@@ -88,7 +88,8 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
       return toLocalPaths(word);
     }
     if (copies.size() > 1) {
-      throw unclear("%s matches both %s and %s".formatted(word, copies.get(0), copies.get(1)));
+      throw ambiguousScript(
+          "%s matches both %s and %s".formatted(word, copies.get(0), copies.get(1)));
     }
     if (exactCopy(inImage(word)).isEmpty()) {
       sidecars
@@ -104,12 +105,12 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
   private void requireNoOtherPath(Path path, Path copy) {
     for (var word : words()) {
       if (copiesOf(word).equals(List.of(copy)) && !inImage(word).equals(path)) {
-        throw unclear("%s and %s both map to %s".formatted(path, inImage(word), copy));
+        throw ambiguousScript("%s and %s both map to %s".formatted(path, inImage(word), copy));
       }
     }
   }
 
-  private MissingConfigException unclear(String problem) {
+  private MissingConfigException ambiguousScript(String problem) {
     return new MissingConfigException(
         "%s; make each script's path under /app in the command match its path under %s"
             .formatted(problem, folder));

@@ -16,7 +16,7 @@ final class SidecarLogParser implements Consumer<String> {
       Pattern.compile(
           "During handling of the above exception.*|The above exception was the direct cause.*");
   private static final Pattern LAST_LINE = Pattern.compile("([\\w.<>]+)(: .*)?");
-  private static final Pattern NOT_THE_USERS =
+  private static final Pattern NON_USER_FRAME =
       Pattern.compile(
           "/sidecar\\.py\"|\"<frozen |/lib(64)?/python3\\.\\d+/(?!(site|dist)-packages/)");
   private static final int MAX_LINES = 40;
@@ -49,7 +49,7 @@ final class SidecarLogParser implements Consumer<String> {
     }
     // Start the traceback at its first frame, because syntax errors have no title line.
     if (line.startsWith(FRAME)) {
-      isInHiddenFrame = NOT_THE_USERS.matcher(line).find();
+      isInHiddenFrame = NON_USER_FRAME.matcher(line).find();
       if (traceback.isEmpty()) {
         traceback.add(title);
       }

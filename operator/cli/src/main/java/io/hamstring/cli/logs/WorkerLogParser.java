@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 record WorkerLogParser(StageConsole console, Path log) implements Consumer<String> {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Pattern NOT_THE_USERS =
+  private static final Pattern NON_USER_CLASS =
       Pattern.compile(
           "(io\\.hamstring|io\\.micrometer|org\\.apache\\.kafka|picocli|java|jdk|sun)\\.");
   private static final String FAILED_START = "the configuration is invalid";
-  private static final Pattern CLASH =
+  private static final Pattern LINKAGE_ERROR =
       Pattern.compile(
           "java\\.lang\\.(NoSuchMethod|NoSuchField|AbstractMethod|IncompatibleClassChange|Verify)Error");
-  private static final String CLASH_REMEDY =
+  private static final String LINKAGE_ERROR_REMEDY =
       "Possible library version conflict. If the worker includes the library, the worker's"
           + " version takes precedence. Update the dependency that calls the library, or relocate"
           + " the library with maven-shade-plugin; see"
@@ -61,7 +61,7 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
 
   private void showException(String message, JsonNode thrown, boolean isOfStage) {
     var causes =
-        Stream.iterate(thrown, JsonNode::isObject, one -> one.path("cause"))
+        Stream.iterate(thrown, JsonNode::isObject, cause -> cause.path("cause"))
             .limit(MAX_CAUSES)
             .toList();
     boolean hasFrames = causes.stream().anyMatch(cause -> !frames(cause).isEmpty());
@@ -75,8 +75,8 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
       origin.add(type);
       origin.addAll(frames(cause));
     }
-    if (origin.stream().anyMatch(CLASH.asMatchPredicate())) {
-      text.add(CLASH_REMEDY);
+    if (origin.stream().anyMatch(LINKAGE_ERROR.asMatchPredicate())) {
+      text.add(LINKAGE_ERROR_REMEDY);
     }
     if (hasFrames || isOfStage) {
       console.exception(origin, hasFrames ? text : List.of(message), log);
@@ -108,6 +108,6 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
   }
 
   private static boolean isOfUser(JsonNode className) {
-    return !NOT_THE_USERS.matcher(className.asText()).lookingAt();
+    return !NON_USER_CLASS.matcher(className.asText()).lookingAt();
   }
 }

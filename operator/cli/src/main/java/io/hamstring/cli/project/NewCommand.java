@@ -80,7 +80,7 @@ public final class NewCommand implements Callable<Integer> {
   @Override
   public Integer call() throws RunFailedException {
     if (folder.toString().isEmpty()) {
-      throw mistake("DIR is empty; specify a directory, or use . for the current directory");
+      throw usageError("DIR is empty; specify a directory, or use . for the current directory");
     }
     var project = folder.toAbsolutePath().normalize();
     var name = name(project);
@@ -88,7 +88,8 @@ public final class NewCommand implements Callable<Integer> {
       requireUsable(project);
       files(name).writeTo(project);
     } catch (IOException failure) {
-      throw new RunFailedException("cannot write the project to " + folder + ": " + why(failure));
+      throw new RunFailedException(
+          "cannot write the project to " + folder + ": " + describe(failure));
     }
     out.printf("Created the pipeline %s. Next steps (see README.md for details):%n%n", name);
     out.printf("  cd %s%n", forShell(folder));
@@ -106,7 +107,7 @@ public final class NewCommand implements Callable<Integer> {
   private String name(Path project) throws RunFailedException {
     if (givenName != null) {
       if (!NAME.matcher(givenName).matches()) {
-        throw mistake("--name is '%s'; use %s".formatted(givenName, NAME_RULE));
+        throw usageError("--name is '%s'; use %s".formatted(givenName, NAME_RULE));
       }
       return givenName;
     }
@@ -118,7 +119,7 @@ public final class NewCommand implements Callable<Integer> {
             .replaceAll("[^a-z0-9]+", "-")
             .replaceAll("^-|-$", "");
     if (!NAME.matcher(name).matches()) {
-      throw mistake(
+      throw usageError(
           "cannot derive a pipeline name from '%s'; add --name with %s".formatted(last, NAME_RULE));
     }
     return name;
@@ -131,18 +132,18 @@ public final class NewCommand implements Callable<Integer> {
   private void requireUsable(Path project) throws IOException, RunFailedException {
     // ':' separates class path entries, and Maven decodes '%' in file URLs.
     if (language == Language.JAVA && project.toString().matches("(?s).*[:%].*")) {
-      throw mistake(
+      throw usageError(
           "Maven cannot build in %s; choose a directory without ':' or '%%' in its path"
               .formatted(project));
     }
     if (Files.isDirectory(project)) {
       try (var entries = Files.list(project)) {
         if (entries.anyMatch(entry -> !entry.endsWith(".git"))) {
-          throw mistake(folder + " is not empty; choose a new or empty directory");
+          throw usageError(folder + " is not empty; choose a new or empty directory");
         }
       }
     } else if (Files.exists(project, LinkOption.NOFOLLOW_LINKS)) {
-      throw mistake(folder + " exists and is not a directory; choose another name");
+      throw usageError(folder + " exists and is not a directory; choose another name");
     }
   }
 
@@ -161,7 +162,7 @@ public final class NewCommand implements Callable<Integer> {
    * Describes a failure. Access-denied and file-exists exceptions need extra text, because their
    * message is only a path.
    */
-  private static String why(IOException failure) {
+  private static String describe(IOException failure) {
     if (failure instanceof AccessDeniedException) {
       return "permission denied for " + failure.getMessage();
     }
@@ -175,7 +176,7 @@ public final class NewCommand implements Callable<Integer> {
     return text.matches("[\\w./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  private static RunFailedException mistake(String message) {
+  private static RunFailedException usageError(String message) {
     return new RunFailedException(ExitStatus.USAGE, message);
   }
 }

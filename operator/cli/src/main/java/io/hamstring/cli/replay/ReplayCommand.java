@@ -162,7 +162,7 @@ public final class ReplayCommand implements Callable<Integer> {
       client.update(current -> checkedEntry(current, dryRun));
       var planned = awaitDryRun(client, dryRun);
       if (hasNoDeadLetters(planned.statusOf(dryRun.id()).orElseThrow())) {
-        say("There are no dead letters to replay, so no request was submitted.");
+        printLine("There are no dead letters to replay, so no request was submitted.");
         return ExitCode.OK;
       }
       preview(planned, dryRun);
@@ -172,13 +172,13 @@ public final class ReplayCommand implements Callable<Integer> {
       client.update(
           current -> {
             if (!current.asksFor(dryRun) && !current.asksFor(request)) {
-              throw vanished("");
+              throw requestRemoved("");
             }
             return StageRequests.entryOf(request);
           });
       withdrawal.cancel();
     }
-    say(
+    printLine(
         "Submitted request %s. Interrupting this command does not cancel the request."
             .formatted(request.id()));
     if (follow(client, request).isEmpty()) {
@@ -202,7 +202,7 @@ public final class ReplayCommand implements Callable<Integer> {
           "request %s already failed, and each ID runs only once: %s"
               .formatted(request.id(), earlier.message()));
     }
-    say("Request %s has already completed, so nothing was done.".formatted(request.id()));
+    printLine("Request %s has already completed, so nothing was done.".formatted(request.id()));
     return ExitCode.OK;
   }
 
@@ -224,7 +224,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private StageRequests awaitDryRun(RequestClient client, ReplayRequest dryRun)
       throws IOException, InterruptedException {
-    say("Waiting for the operator's dry run.");
+    printLine("Waiting for the operator's dry run.");
     var current =
         follow(client, dryRun)
             .orElseThrow(
@@ -248,20 +248,20 @@ public final class ReplayCommand implements Callable<Integer> {
     var effect = current.statusOf(dryRun.id()).orElseThrow().message();
     var metadata = current.resource().getMetadata();
     var settings = stage.settingsIn(current.resource());
-    say(
+    printLine(
         "The pipeline is in the Kubernetes context %s, and uses Kafka at %s."
             .formatted(cluster.context(), settings.kafka().bootstrapServers()));
-    say(
+    printLine(
         "Stage %s of pipeline %s in namespace %s %s."
             .formatted(stage.name(), metadata.getName(), metadata.getNamespace(), effect));
     if (dryRun.action() == ReplayRequest.Action.DEAD_LETTERS) {
-      say(
+      printLine(
           "This count includes transaction markers and other stages' records; run 'hamstring"
               + " dead-letters' for the exact count.");
     }
-    say("The stage's workers will be restarted.");
+    printLine("The stage's workers will be restarted.");
     RequestWarnings.of(dryRun, current, settings.stage().inputs())
-        .forEach(warning -> say("Warning: " + warning + "."));
+        .forEach(warning -> printLine("Warning: " + warning + "."));
   }
 
   private void confirm() throws IOException {
@@ -330,13 +330,13 @@ public final class ReplayCommand implements Callable<Integer> {
     // A request that has started can complete even if it is removed from the spec, so rely on its
     // status.
     if (phase.isBeforeStart() && !current.asksFor(request)) {
-      throw vanished("");
+      throw requestRemoved("");
     }
     if (phase == Replay.Phase.FAILED) {
       var reason = status.orElseThrow().message();
       throw current.asksFor(request)
           ? new IOException("the request failed: " + reason)
-          : vanished(" (" + reason + ")");
+          : requestRemoved(" (" + reason + ")");
     }
     if (phase == Replay.Phase.DRY_RUN) {
       return request.isDryRun();
@@ -349,7 +349,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return phase == Replay.Phase.COMPLETED;
   }
 
-  private static IOException vanished(String detail) {
+  private static IOException requestRemoved(String detail) {
     return new IOException(
         ("the request was removed from spec.replays%s and was not resubmitted; run 'hamstring"
                 + " status' to see which requests ran. If the pipeline is managed with GitOps, commit"
@@ -360,11 +360,11 @@ public final class ReplayCommand implements Callable<Integer> {
   private void progress(String line) {
     if (!line.equals(lastProgress)) {
       lastProgress = line;
-      say(line);
+      printLine(line);
     }
   }
 
-  private void say(String line) {
+  private void printLine(String line) {
     out.println(PrintableText.of(line));
   }
 }

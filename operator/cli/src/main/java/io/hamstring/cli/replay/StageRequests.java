@@ -64,10 +64,10 @@ record StageRequests(HamstringPipeline resource, String stage) {
     var all =
         entry().isMissingNode()
             ? Stream.concat(entries(), Stream.of(entry))
-            : entries().map(one -> isOfStage(one) ? entry : one);
+            : entries().map(existing -> isOfStage(existing) ? entry : existing);
     return JsonNodeFactory.instance
         .arrayNode()
-        .addAll(all.filter(one -> !one.isMissingNode()).toList());
+        .addAll(all.filter(existing -> !existing.isMissingNode()).toList());
   }
 
   /** The stage's requests in the status, the oldest first. */
@@ -118,11 +118,11 @@ record StageRequests(HamstringPipeline resource, String stage) {
         .orElse(List.of())
         .stream()
         .filter(
-            one ->
-                "SpecValid".equals(one.type) && "False".equals(one.status)
-                    || "Paused".equals(one.reason)
-                    || "ApplyFailed".equals(one.reason))
-        .map(one -> one.reason + ": " + one.message)
+            condition ->
+                "SpecValid".equals(condition.type) && "False".equals(condition.status)
+                    || "Paused".equals(condition.reason)
+                    || "ApplyFailed".equals(condition.reason))
+        .map(condition -> condition.reason + ": " + condition.message)
         .findFirst();
   }
 

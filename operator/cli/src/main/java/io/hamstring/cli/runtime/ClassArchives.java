@@ -75,7 +75,7 @@ record ClassArchives(Path folder) {
         commands.put(jvm.getKey(), startDump(jvm.getValue(), draft(jvm.getKey())));
       }
       for (var command : commands.entrySet()) {
-        keep(command.getKey(), command.getValue());
+        awaitAndInstall(command.getKey(), command.getValue());
       }
     } catch (IOException failure) {
       LOG.warn("cannot write the class archives to {}", folder, failure);
@@ -94,7 +94,7 @@ record ClassArchives(Path folder) {
    * Waits for a dump and moves it into place atomically, so that no JVM sees a partial archive.
    * After a failure, the next run tries again.
    */
-  private void keep(String name, ChildProcess dump) throws IOException {
+  private void awaitAndInstall(String name, ChildProcess dump) throws IOException {
     var draft = draft(name);
     try {
       if (dump.waitFor(TIMEOUT) && dump.exitValue().orElseThrow() == 0 && Files.exists(draft)) {

@@ -150,8 +150,8 @@ final class RunInput {
       for (var checked : topic.getValue()) {
         long number = 1;
         try (var records = open(checked, topic.getKey()).limit(limit)) {
-          for (var each = records.iterator(); each.hasNext(); number++) {
-            check.accept(each.next());
+          for (var iterator = records.iterator(); iterator.hasNext(); number++) {
+            check.accept(iterator.next());
           }
         } catch (UncheckedIOException refused) {
           throw new IOException(

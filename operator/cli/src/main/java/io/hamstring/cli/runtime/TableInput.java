@@ -74,8 +74,8 @@ final class TableInput {
       LogFile.countRecords(path, pipelineFile.outputLimit());
       try (var records = LogFile.records(path, "unused")) {
         long number = 1;
-        for (var each = records.iterator(); each.hasNext(); number++) {
-          if (each.next().key() == null) {
+        for (var iterator = records.iterator(); iterator.hasNext(); number++) {
+          if (iterator.next().key() == null) {
             throw new IOException("%s, record %d has no key".formatted(path, number));
           }
         }

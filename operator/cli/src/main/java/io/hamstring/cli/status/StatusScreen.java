@@ -207,13 +207,13 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     for (var type : List.of("Ready", "Healthy")) {
       condition(type).filter(summary -> !is(type, "True")).ifPresent(candidates::add);
     }
-    var said = new HashSet<String>();
+    var listed = new HashSet<String>();
     var problems = new ArrayList<PipelineCondition>();
     for (var condition : candidates) {
-      if (!SUMMARIES.contains(condition.type) || !said.contains(condition.reason)) {
+      if (!SUMMARIES.contains(condition.type) || !listed.contains(condition.reason)) {
         problems.add(condition);
-        said.add(condition.type);
-        said.add(condition.reason);
+        listed.add(condition.type);
+        listed.add(condition.reason);
       }
     }
     return problems;
@@ -380,7 +380,9 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   }
 
   private Optional<PipelineCondition> condition(String type) {
-    return listOf(status().conditions).stream().filter(one -> type.equals(one.type)).findFirst();
+    return listOf(status().conditions).stream()
+        .filter(condition -> type.equals(condition.type))
+        .findFirst();
   }
 
   private HamstringPipelineStatus status() {

@@ -30,7 +30,7 @@ public record CheckedLog(long lines, List<String> notes, boolean isDnsLog) {
       for (var line : (Iterable<byte[]>) lines::iterator) {
         count++;
         diagnosis.add(file.lineNumber(), line);
-        if (diagnosis.isHopeless()) {
+        if (diagnosis.canRejectEarly()) {
           break;
         }
       }

@@ -175,7 +175,7 @@ final class DnsLogDiagnosis {
   }
 
   /** Whether the file can be rejected without reading the rest. */
-  boolean isHopeless() {
+  boolean canRejectEarly() {
     if (wholeFileProblem != null || accepted != null || closest == null) {
       return wholeFileProblem != null;
     }
@@ -192,7 +192,7 @@ final class DnsLogDiagnosis {
                     .map(Refusal::problem)
                     .map(
                         text ->
-                            isHopeless()
+                            canRejectEarly()
                                 ? text + " (only the first " + lines + " lines were read)"
                                 : text));
   }

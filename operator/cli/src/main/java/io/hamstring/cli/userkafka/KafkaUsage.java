@@ -219,7 +219,9 @@ record KafkaUsage(
     return stage.inputTopics().stream()
         .filter(topic -> contents.hasRecords(topic) && !known.contains(topic))
         .filter(
-            topic -> pipeline.stages().stream().anyMatch(one -> one.outputTopics().contains(topic)))
+            topic ->
+                pipeline.stages().stream()
+                    .anyMatch(writer -> writer.outputTopics().contains(topic)))
         .map(
             topic ->
                 ("the intermediate topic %s contains records from an earlier run or another"

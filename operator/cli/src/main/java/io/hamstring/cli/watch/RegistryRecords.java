@@ -22,7 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  */
 public final class RegistryRecords implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration SCHEMA_TIMEOUT = Duration.ofSeconds(30);
 
   private final List<Stage> stages;
 
@@ -38,7 +38,8 @@ public final class RegistryRecords implements AutoCloseable {
             .findFirst()
             .map(
                 formats ->
-                    new SchemaCache(new RegistryClient(formats.registry(), secrets), PATIENCE))
+                    new SchemaCache(
+                        new RegistryClient(formats.registry(), secrets), SCHEMA_TIMEOUT))
             .orElse(null);
   }
 

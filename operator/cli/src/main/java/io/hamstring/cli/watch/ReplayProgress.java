@@ -15,7 +15,7 @@ public final class ReplayProgress {
 
   private static final String COMPLETED = "Completed";
   private static final String FAILED = "Failed";
-  private static final Set<String> ENDS = Set.of(COMPLETED, FAILED, "DryRun");
+  private static final Set<String> FINAL_PHASES = Set.of(COMPLETED, FAILED, "DryRun");
 
   private final int requests;
   private List<ReplayStatus> statuses = List.of();
@@ -40,7 +40,7 @@ public final class ReplayProgress {
   }
 
   public List<String> unfinished() {
-    return lines(status -> !ENDS.contains(status.phase));
+    return lines(status -> !FINAL_PHASES.contains(status.phase));
   }
 
   public List<String> failures() {

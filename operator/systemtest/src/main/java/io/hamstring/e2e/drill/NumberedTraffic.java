@@ -101,7 +101,7 @@ final class NumberedTraffic implements AutoCloseable {
       var partitions = new HashSet<>(consumer.assignment());
       Stream.of(name + "-out", name + "-dead")
           .flatMap(topic -> topics.getOrDefault(topic, List.of()).stream())
-          .forEach(one -> partitions.add(new TopicPartition(one.topic(), one.partition())));
+          .forEach(info -> partitions.add(new TopicPartition(info.topic(), info.partition())));
       consumer.assign(partitions);
       tallies.put(name, new RecordTally());
     }

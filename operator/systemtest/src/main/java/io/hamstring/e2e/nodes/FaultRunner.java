@@ -92,7 +92,9 @@ final class FaultRunner {
     var spans = new ArrayList<>(ended);
     running
         .values()
-        .forEach(one -> spans.add(new Span(one.entry().fault().id(), one.since(), now, "goes on")));
+        .forEach(
+            fault ->
+                spans.add(new Span(fault.entry().fault().id(), fault.since(), now, "goes on")));
     return spans;
   }
 

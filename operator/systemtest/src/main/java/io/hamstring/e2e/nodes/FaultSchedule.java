@@ -38,7 +38,9 @@ final class FaultSchedule {
       }
       int now = at;
       var next =
-          stack.stream().filter(one -> freeAt.getOrDefault(one.target, 0) <= now).findFirst();
+          stack.stream()
+              .filter(candidate -> freeAt.getOrDefault(candidate.target, 0) <= now)
+              .findFirst();
       if (next.isPresent()) {
         var fault = next.get();
         stack.remove(fault);

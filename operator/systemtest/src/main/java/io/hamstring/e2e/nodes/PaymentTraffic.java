@@ -33,7 +33,7 @@ public final class PaymentTraffic implements AutoCloseable {
    * Short timeouts, so that the clients abandon a lost broker quickly. Otherwise their delays would
    * be attributed to the pipeline.
    */
-  private static final Map<String, String> IMPATIENT =
+  private static final Map<String, String> SHORT_TIMEOUTS =
       Map.of(
           "request.timeout.ms", "4000",
           "socket.connection.setup.timeout.ms", "2000",
@@ -51,10 +51,10 @@ public final class PaymentTraffic implements AutoCloseable {
   public PaymentTraffic(String bootstrapServers, DoubleSupplier clock) {
     this.clock = clock;
     var kafka = KafkaConnection.plaintext(bootstrapServers);
-    var producing = kafka.clientSettings(IMPATIENT);
+    var producing = kafka.clientSettings(SHORT_TIMEOUTS);
     producing.put("delivery.timeout.ms", Integer.MAX_VALUE);
     producer = new KafkaProducer<>(producing, new StringSerializer(), new StringSerializer());
-    var consuming = kafka.clientSettings(IMPATIENT);
+    var consuming = kafka.clientSettings(SHORT_TIMEOUTS);
     consuming.put("isolation.level", "read_committed");
     consuming.put("auto.offset.reset", "earliest");
     consumer = new KafkaConsumer<>(consuming, new StringDeserializer(), new StringDeserializer());

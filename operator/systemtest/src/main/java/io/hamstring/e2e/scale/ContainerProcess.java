@@ -20,7 +20,7 @@ public record ContainerProcess(ProcessHandle handle) {
     var id = URI.create(container.getContainerID()).getAuthority();
     return ProcessHandle.allProcesses()
         .map(ContainerProcess::new)
-        .filter(one -> read(one.file("cgroup")).contains(id))
+        .filter(process -> read(process.file("cgroup")).contains(id))
         .findFirst()
         .orElseThrow(
             () -> new IllegalStateException("the container " + container.getName() + " has ended"));

@@ -68,7 +68,7 @@ final class FleetBenchmark {
       operator.writeProfile(options.profile);
     }
     restart();
-    var millis = fleet.servers().mortal().stream().map(this::millisUntilFenced).toList();
+    var millis = fleet.servers().killable().stream().map(this::millisUntilFenced).toList();
     out.println("from a closed connection to the fenced worker, ms: " + millis);
     long slowest = Collections.max(millis);
     limits.check("slowest fencing, ms", slowest, MAX_FENCING_MILLIS);
@@ -186,7 +186,7 @@ final class FleetBenchmark {
     Waiting.until(
         "the operator's connections to the workers that will be killed",
         CHECK_INTERVAL,
-        () -> fleet.servers().mortal().stream().allMatch(fleet.servers()::isWatched));
+        () -> fleet.servers().killable().stream().allMatch(fleet.servers()::isWatched));
     limits.check(
         "restart: healthy and connected, s", since(began).toSeconds(), MAX_RESTART_SECONDS);
   }

@@ -78,14 +78,14 @@ record SimulatedFleet(
     var pipeline = FleetSpecs.nameOf(number);
     var pod = KubernetesNames.of(pipeline, stage.name) + "-0";
     int position = FleetSpecs.STAGES.indexOf(stage.name) + 1;
-    var isMortal = position == 1 && number % Math.max(1, specs.options().pipelines / DEATHS) == 0;
+    var isKillable = position == 1 && number % Math.max(1, specs.options().pipelines / DEATHS) == 0;
     return new SimulatedWorker(
         new Incarnation(FleetSpecs.NAMESPACE, pipeline, stage.name, pod, 1),
         stage.group,
         stage.topics.get(0),
         new InetSocketAddress(
             "127.%d.%d.%d".formatted(1 + number / 256, number % 256, position),
-            servers.sharedPort() + (isMortal ? 1 : 0)));
+            servers.sharedPort() + (isKillable ? 1 : 0)));
   }
 
   private void startPod(SimulatedWorker worker) {

@@ -17,7 +17,7 @@ final class WorkerServers implements AutoCloseable {
   private static final ObjectMapper JSON = Mappers.acrossReleases().build();
 
   private final Map<InetSocketAddress, byte[]> reports = new ConcurrentHashMap<>();
-  private final Map<SimulatedWorker, HttpServer> mortal = new ConcurrentHashMap<>();
+  private final Map<SimulatedWorker, HttpServer> killable = new ConcurrentHashMap<>();
   private final Set<InetSocketAddress> watched = ConcurrentHashMap.newKeySet();
   private final HttpServer shared;
 
@@ -61,7 +61,7 @@ final class WorkerServers implements AutoCloseable {
     try {
       reports.put(worker.address(), JSON.writeValueAsBytes(worker.report()));
       if (worker.address().getPort() != sharedPort()) {
-        mortal.put(worker, listen(worker.address()));
+        killable.put(worker, listen(worker.address()));
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
@@ -82,18 +82,18 @@ final class WorkerServers implements AutoCloseable {
   }
 
   /** The workers that can be killed. */
-  List<SimulatedWorker> mortal() {
-    return List.copyOf(mortal.keySet());
+  List<SimulatedWorker> killable() {
+    return List.copyOf(killable.keySet());
   }
 
   /** Closes the worker's connections and refuses new ones, as the end of a process does. */
   void kill(SimulatedWorker worker) {
-    mortal.remove(worker).stop(0);
+    killable.remove(worker).stop(0);
   }
 
   @Override
   public void close() {
-    mortal().forEach(this::kill);
+    killable().forEach(this::kill);
     shared.stop(0);
   }
 }

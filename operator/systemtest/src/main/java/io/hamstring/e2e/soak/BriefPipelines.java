@@ -42,7 +42,7 @@ record BriefPipelines(KubernetesClient client) {
    * Creates the pipelines for the given minute, counted from 0, and deletes them once they are
    * ready and polled.
    */
-  void comeAndGo(int minute) {
+  void createAndDelete(int minute) {
     var names =
         IntStream.rangeClosed(1, PER_MINUTE)
             .mapToObj(i -> "brief-" + (minute * PER_MINUTE + i))

@@ -105,7 +105,7 @@ public final class SoakMain implements Callable<Integer> {
   private void eachMinute(BriefPipelines brief, TotalsTable table, Sampler sampler) {
     for (int minute = 0; minute < minutes; minute++) {
       table.closeConnectionsOfPods();
-      brief.comeAndGo(minute);
+      brief.createAndDelete(minute);
       pauseUntil(minute * 60 + 55);
       try {
         sampler.sample(minute + 1);
@@ -154,7 +154,8 @@ public final class SoakMain implements Callable<Integer> {
   private void checkEvents(List<WatchedPod> workers) {
     var reports = workers.stream().map(WatchedPod::report).toList();
     long recoveries = reports.stream().mapToLong(WorkerFaults::recoveries).sum();
-    long rebalances = reports.stream().mapToLong(one -> one.rebalances().count()).sum();
+    long rebalances =
+        reports.stream().mapToLong(workerReport -> workerReport.rebalances().count()).sum();
     System.out.printf(
         "%d recoveries, %d rebalances, %d pipelines that came and went%n",
         recoveries, rebalances, minutes * BriefPipelines.PER_MINUTE);

@@ -54,8 +54,10 @@ final class LargeNetwork {
         measurement.findings(Arrival.SORTED.lines(log.sorted(), random)).stream()
             .map(Finding::client)
             .collect(Collectors.toSet());
-    int tunnels = (int) reported.stream().filter(each -> each.startsWith(TUNNEL_SUBNET)).count();
-    int infected = (int) reported.stream().filter(each -> each.startsWith(INFECTED_SUBNET)).count();
+    int tunnels =
+        (int) reported.stream().filter(client -> client.startsWith(TUNNEL_SUBNET)).count();
+    int infected =
+        (int) reported.stream().filter(client -> client.startsWith(INFECTED_SUBNET)).count();
     return new Outcome(
         new Result(PLANTED, tunnels),
         new Result(PLANTED, infected),

@@ -143,13 +143,15 @@ record StoredAlert(
   StoredAlert plus(Finding finding) {
     var more = totals.plus(finding);
     var longer = alert.with(finding, retention);
-    boolean isNews =
+    boolean hasUnwrittenChange =
         unwritten.isPresent() || more.names() > totals.names() || !longer.equals(alert);
     return new StoredAlert(
         longer,
         more,
         timer.restartedAt(Timestamps.of(finding.lastQuery()), retention),
-        isNews ? Optional.of(finding.shortened(MAX_NAMES, Finding.MAX_TEXTS)) : Optional.empty(),
+        hasUnwrittenChange
+            ? Optional.of(finding.shortened(MAX_NAMES, Finding.MAX_TEXTS))
+            : Optional.empty(),
         retention);
   }
 

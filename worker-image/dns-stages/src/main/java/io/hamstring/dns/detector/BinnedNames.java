@@ -20,8 +20,8 @@ final class BinnedNames {
    * String#hashCode()} of the name without its domain, where version 1 stored that hash.
    */
   static List<WeighedQuery> read(ValueReader in) {
-    var bins = in.getList(each -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
-    var names = in.getList(each -> new Name(in.getInt(), in.getInt()));
+    var bins = in.getList(reader -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
+    var names = in.getList(reader -> new Name(in.getInt(), in.getInt()));
     var queries = new ArrayList<WeighedQuery>();
     for (var bin : bins) {
       long number = Math.floorDiv(bin.first, BIN_MICROS);

@@ -40,8 +40,8 @@ final class DataLabels {
 
   private final NameModel model;
   private final List<String> labels;
-  private final boolean namesService;
-  private final boolean namesAddress;
+  private final boolean hasServiceLabel;
+  private final boolean hasAddress;
 
   /**
    * Splits a name into its labels.
@@ -51,24 +51,24 @@ final class DataLabels {
   DataLabels(String data, NameModel model) {
     this.model = model;
     this.labels = new ArrayList<>(DOTS.splitToList(data));
-    this.namesService =
+    this.hasServiceLabel =
         labels.stream()
-            .anyMatch(each -> each.startsWith("_") && each.length() <= MAX_SERVICE_LABEL);
+            .anyMatch(label -> label.startsWith("_") && label.length() <= MAX_SERVICE_LABEL);
     if (labels.contains("_msdcs")) {
       // Active Directory names its domains and controllers by their GUIDs.
       labels.removeIf(label -> GUID.matcher(label).matches());
     }
-    this.namesAddress = removeAddress();
+    this.hasAddress = removeAddress();
   }
 
   /** Whether the name has a label such as {@code _domainkey} or {@code _tcp}. */
-  boolean namesService() {
-    return namesService;
+  boolean hasServiceLabel() {
+    return hasServiceLabel;
   }
 
   /** Whether the name contains an IP address, as the queries for block lists do. */
-  boolean namesAddress() {
-    return namesAddress;
+  boolean hasAddress() {
+    return hasAddress;
   }
 
   /** Every sequence of two or three consecutive labels. For a.b.c, these are a.b, a.b.c and b.c. */
@@ -182,7 +182,7 @@ final class DataLabels {
       }
       var run = labels.subList(start, i);
       if (run.size() == IPV4_LABELS && run.stream().allMatch(DIGIT::matchesAllOf)
-          || run.size() == IPV6_LABELS && run.stream().allMatch(each -> each.length() == 1)) {
+          || run.size() == IPV6_LABELS && run.stream().allMatch(label -> label.length() == 1)) {
         run.clear();
         return true;
       }

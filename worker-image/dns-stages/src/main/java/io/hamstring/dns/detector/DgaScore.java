@@ -66,9 +66,9 @@ final class DgaScore {
     this.ratios = new double[missing.size()];
     this.lengths = new int[missing.size()];
     for (int i = 0; i < ratios.length; i++) {
-      var each = missing.get(i);
-      ratios[i] = StrictMath.exp(weight(each) * Math.min(MAX_LOG_ODDS, each.logOdds()));
-      lengths[i] = each.domain().label().length();
+      var domain = missing.get(i);
+      ratios[i] = StrictMath.exp(weight(domain) * Math.min(MAX_LOG_ODDS, domain.logOdds()));
+      lengths[i] = domain.domain().label().length();
     }
   }
 
@@ -101,11 +101,11 @@ final class DgaScore {
     // A client that queried no real site also counts as being in an outage.
     boolean outage = visited.failed() * SITES_PER_FAILURE >= visited.sites();
     double count = 0;
-    for (var each : missing) {
+    for (var domain : missing) {
       if (!outage
-          || each.response() == Response.NOT_FOUND
-          || each.logOdds() > MIN_LOG_ODDS_IN_OUTAGE) {
-        count += weight(each);
+          || domain.response() == Response.NOT_FOUND
+          || domain.logOdds() > MIN_LOG_ODDS_IN_OUTAGE) {
+        count += weight(domain);
       }
     }
     return count - NORMAL_MISSING - visited.sites() / NORMAL_PER_MISSING;

@@ -94,19 +94,19 @@ final class EncodedNames implements StateValue {
     int content = Finding.hash(weight.content());
     int contentOfVersion1 = name.data().hashCode();
     boolean isKnownName = false;
-    for (var each :
+    for (var known :
         queries.subList(countBefore(time - POLL_WINDOW), countBefore(time + POLL_WINDOW))) {
       // Also match by name, because a query and its response can be separate lines, of which only
       // one has the record type.
       boolean isSame =
-          each.content == content
-              || each.content == contentOfVersion1
-              || each.name == nameHash && !weight.polls();
-      if (isSame && Math.abs(each.time - time) <= WINDOW) {
+          known.content == content
+              || known.content == contentOfVersion1
+              || known.name == nameHash && !weight.polls();
+      if (isSame && Math.abs(known.time - time) <= WINDOW) {
         clock.add(time);
         return Optional.empty();
       }
-      isKnownName |= each.name == nameHash;
+      isKnownName |= known.name == nameHash;
     }
     boolean isNewAnswer = isKnownName && weight.polls();
     insert(

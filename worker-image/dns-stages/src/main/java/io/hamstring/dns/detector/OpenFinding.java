@@ -28,7 +28,7 @@ record OpenFinding(Finding finding, QuietTimer timer, Duration retention) implem
             store,
             PREFIX,
             in -> new OpenFinding(Finding.read(in), QuietTimer.read(in), period),
-            (OpenFinding each) -> each.timer.deadline(period));
+            (OpenFinding entry) -> entry.timer.deadline(period));
     for (var finding : findings) {
       long last = Timestamps.of(finding.lastQuery());
       var key = PREFIX + finding.client();
@@ -41,10 +41,10 @@ record OpenFinding(Finding finding, QuietTimer timer, Duration retention) implem
     var ended = new ArrayList<Finding>();
     open.forEachOverdue(
         now,
-        each -> {
-          ended.add(each.finding);
-          var fired = new OpenFinding(each.finding, each.timer.firedAt(now), period);
-          open.put(PREFIX + each.finding.client(), fired);
+        entry -> {
+          ended.add(entry.finding);
+          var fired = new OpenFinding(entry.finding, entry.timer.firedAt(now), period);
+          open.put(PREFIX + entry.finding.client(), fired);
         });
     return ended;
   }

@@ -26,7 +26,7 @@ final class PendingFindings {
       long first, long end, double score, List<Integer> newNames, Supplier<Detection> detection) {
     var episode =
         episodes.stream()
-            .filter(each -> first <= each.end && end >= each.first)
+            .filter(existing -> first <= existing.end && end >= existing.first)
             .findFirst()
             .orElseGet(this::newEpisode);
     if (end >= episode.end) {

@@ -13,30 +13,30 @@ import java.util.regex.Pattern;
 record QueryWeigher(NameModel model, DomainSet lookupDomains) {
 
   /** A tunnel with short names needs many queries, so each encoded name weighs at least this. */
-  private static final int MIN_OF_ENCODED = 12;
+  private static final int MIN_ENCODED_WEIGHT = 12;
 
   /**
    * The weight of a single short label such as 4f1c. It is low because hosts have such names too.
    */
-  private static final int OF_SHORT_CODE = 8;
+  private static final int SHORT_CODE_WEIGHT = 8;
 
   // The weight of a type in {@link #RAW_TYPES}. It and the next two weights apply to record types
   // whose answers can carry data.
-  private static final int OF_RAW_TYPE = 40;
-  private static final int OF_TEXT_TYPE = 20;
-  private static final int OF_NAME_TYPE = 10;
+  private static final int RAW_TYPE_WEIGHT = 40;
+  private static final int TEXT_TYPE_WEIGHT = 20;
+  private static final int NAME_TYPE_WEIGHT = 10;
   private static final Set<String> RAW_TYPES = Set.of("NULL", "KEY", "PRIVATE");
   private static final Set<String> NAME_TYPES = Set.of("CNAME", "MX", "SRV", "ANY");
 
   /** Matches private-use record types, which start at 65280. The iodine tunnel uses one of them. */
   private static final Pattern PRIVATE_TYPE = Pattern.compile("TYPE65\\d{3}");
 
-  private static final int OF_LARGE_ANSWER = 40;
+  private static final int LARGE_ANSWER_WEIGHT = 40;
 
   /**
    * The weight of a large answer from a service such as DKIM. A domain has only a few such records.
    */
-  private static final int OF_LARGE_SERVICE_ANSWER = 10;
+  private static final int LARGE_SERVICE_ANSWER_WEIGHT = 10;
 
   private static final int LARGE_TEXT = 100;
 
@@ -74,7 +74,7 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
             : withAnswer(ofName, ofType, labels, query);
     boolean counts =
         name.scope() != QueriedName.Scope.PRIVATE
-            || !labels.namesService()
+            || !labels.hasServiceLabel()
                 && (total.polls() || labels.longestRun() >= DataLabels.MAX_HOST_LABEL);
     return counts && total.weight() > 0 ? Optional.of(total) : Optional.empty();
   }
@@ -82,18 +82,20 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
   private static QueryWeight weighName(QueriedName name, DataLabels labels) {
     var data = name.data();
     if (labels.longestLooksEncoded()) {
-      return new QueryWeight(Math.max(MIN_OF_ENCODED, data.length()), data, false);
+      return new QueryWeight(Math.max(MIN_ENCODED_WEIGHT, data.length()), data, false);
     }
     var encoded = labels.encoded();
     if (labels.beginsWithShortCode()) {
       return new QueryWeight(
-          encoded.isEmpty() ? OF_SHORT_CODE : Math.max(MIN_OF_ENCODED, data.length()), data, false);
+          encoded.isEmpty() ? SHORT_CODE_WEIGHT : Math.max(MIN_ENCODED_WEIGHT, data.length()),
+          data,
+          false);
     }
     // Use only the encoded labels as content, so that a random label shared by many hosts counts
     // once.
     return encoded.isEmpty()
         ? new QueryWeight(0, data, false)
-        : new QueryWeight(Math.max(MIN_OF_ENCODED, data.length()), encoded, false);
+        : new QueryWeight(Math.max(MIN_ENCODED_WEIGHT, data.length()), encoded, false);
   }
 
   /**
@@ -115,39 +117,39 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
 
   private static int weighType(String type) {
     if ("TXT".equals(type)) {
-      return OF_TEXT_TYPE;
+      return TEXT_TYPE_WEIGHT;
     }
     if (RAW_TYPES.contains(type)
         || type.startsWith("TYPE") && PRIVATE_TYPE.matcher(type).matches()) {
-      return OF_RAW_TYPE;
+      return RAW_TYPE_WEIGHT;
     }
-    return NAME_TYPES.contains(type) ? OF_NAME_TYPE : 0;
+    return NAME_TYPES.contains(type) ? NAME_TYPE_WEIGHT : 0;
   }
 
   private QueryWeight withAnswer(
       QueryWeight ofName, int ofType, DataLabels labels, DnsQuery query) {
     boolean hasNoAnswer =
         query.response() == Response.NOT_FOUND || query.response() == Response.REFUSED;
-    if (hasNoAnswer || labels.namesAddress() || containsDomain(labels)) {
+    if (hasNoAnswer || labels.hasAddress() || containsDomain(labels)) {
       return ofName;
     }
     var answers = DnsFields.answers(query.line());
     boolean isLarge =
         DnsFields.answerBytes(query.line()).orElse(0)
-            >= (ofType == OF_NAME_TYPE ? LARGE_NAMES : LARGE_TEXT);
-    if (labels.namesService()
+            >= (ofType == NAME_TYPE_WEIGHT ? LARGE_NAMES : LARGE_TEXT);
+    if (labels.hasServiceLabel()
         || "SRV".equals(query.recordType()) && ofName.weight() == 0
-        || answers.stream().anyMatch(each -> SETTINGS.matcher(each).lookingAt())) {
+        || answers.stream().anyMatch(answer -> SETTINGS.matcher(answer).lookingAt())) {
       return isLarge
-          ? new QueryWeight(ofName.weight() + OF_LARGE_SERVICE_ANSWER, query.name(), false)
+          ? new QueryWeight(ofName.weight() + LARGE_SERVICE_ANSWER_WEIGHT, query.name(), false)
           : ofName;
     }
     if (isLarge) {
       // Sum the hashes so that order does not matter, because servers shuffle their answers.
       var content = query.name() + answers.stream().mapToInt(String::hashCode).sum();
-      return new QueryWeight(ofName.weight() + ofType + OF_LARGE_ANSWER, content, true);
+      return new QueryWeight(ofName.weight() + ofType + LARGE_ANSWER_WEIGHT, content, true);
     }
-    return ofType == OF_NAME_TYPE && ofName.weight() == 0
+    return ofType == NAME_TYPE_WEIGHT && ofName.weight() == 0
         ? ofName
         : new QueryWeight(ofName.weight() + ofType, query.name(), true);
   }

@@ -17,17 +17,17 @@ public record UnknownValue(String field, String value) {
   /** The first such value of a line in the sensor's format. */
   public static Optional<UnknownValue> in(JsonNode line) {
     var code = DnsFields.responseCode(line);
-    if (!DnsFields.isKnownResponseCode(code) || isNoText(line.path(DnsFields.RESPONSE_CODE))) {
+    if (!DnsFields.isKnownResponseCode(code) || isNotText(line.path(DnsFields.RESPONSE_CODE))) {
       return Optional.of(of(line, DnsFields.RESPONSE_CODE, code));
     }
     var type = DnsFields.recordType(line);
-    if (!DnsCodes.RECORD_TYPES.isKnown(type) || isNoText(line.path(DnsFields.RECORD_TYPE))) {
+    if (!DnsCodes.RECORD_TYPES.isKnown(type) || isNotText(line.path(DnsFields.RECORD_TYPE))) {
       return Optional.of(of(line, DnsFields.RECORD_TYPE, type));
     }
     var name = DnsFields.name(line);
-    return isNoText(line.path(DnsFields.NAME))
+    return isNotText(line.path(DnsFields.NAME))
             || UNPRINTED.equals(name)
-            || DnsFields.isAddressType(type) && endsOddly(name)
+            || DnsFields.isAddressType(type) && hasInvalidTopLevelDomain(name)
         ? Optional.of(of(line, DnsFields.NAME, name))
         : Optional.empty();
   }
@@ -38,7 +38,7 @@ public record UnknownValue(String field, String value) {
         field, PrintableText.of(value.substring(0, Math.min(value.length(), MAX_LENGTH))));
   }
 
-  private static boolean isNoText(JsonNode value) {
+  private static boolean isNotText(JsonNode value) {
     return value.isBoolean() || !value.isEmpty();
   }
 
@@ -46,7 +46,7 @@ public record UnknownValue(String field, String value) {
    * Whether the top-level domain contains an invalid character. Only the other labels can contain
    * any character.
    */
-  private static boolean endsOddly(String name) {
+  private static boolean hasInvalidTopLevelDomain(String name) {
     int end = name.length() - (name.endsWith(".") ? 1 : 0);
     for (int i = end - 1; i >= 0 && name.charAt(i) != '.'; i--) {
       if (!Character.isLetterOrDigit(name.charAt(i)) && "-_*".indexOf(name.charAt(i)) < 0) {

@@ -83,25 +83,25 @@ public record BoundedStore(StateStore store, StateLimit limit) {
             readHeader(new ValueReader(value))
                 .ifPresentOrElse(
                     header -> oldestFirst.add(new Candidate(key, header)), () -> store.evict(key)));
-    oldestFirst.sort(Comparator.comparingLong(each -> each.header.latest()));
+    oldestFirst.sort(Comparator.comparingLong(candidate -> candidate.header.latest()));
     // Also use the 90th percentile of the stored times, because the current line's time could come
     // from a wrong clock.
     long recent = oldestFirst.get((oldestFirst.size() - 1) * 9 / 10).header.latest();
     var target = limit.afterEviction();
     var useful = new ArrayList<Candidate>();
-    for (var each : oldestFirst) {
-      if (each.header.mattersAt(now) || each.header.mattersAt(recent)) {
-        useful.add(each);
+    for (var candidate : oldestFirst) {
+      if (candidate.header.mattersAt(now) || candidate.header.mattersAt(recent)) {
+        useful.add(candidate);
       } else if (target.isExceededBy(store)) {
-        store.delete(each.key);
+        store.delete(candidate.key);
       }
     }
     useful
         .subList(0, useful.size() / 2)
-        .sort(Comparator.comparingDouble(each -> each.header.priority()));
-    for (var each : useful) {
+        .sort(Comparator.comparingDouble(candidate -> candidate.header.priority()));
+    for (var candidate : useful) {
       if (target.isExceededBy(store)) {
-        store.evict(each.key);
+        store.evict(candidate.key);
       }
     }
   }

@@ -71,7 +71,7 @@ public final class ValueWriter {
     for (int i = 0; i < value.length(); i++) {
       if (value.charAt(i) > Byte.MAX_VALUE) {
         putInt(-value.length());
-        value.chars().forEach(each -> room(Character.BYTES).putChar((char) each));
+        value.chars().forEach(character -> room(Character.BYTES).putChar((char) character));
         return this;
       }
     }

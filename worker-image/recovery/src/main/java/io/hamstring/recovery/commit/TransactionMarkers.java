@@ -297,16 +297,22 @@ final class TransactionMarkers {
    */
   private void resolveHidden(
       Map<Partition, TransactionEvidence> evidence, Map<Partition, Range> ranges) {
-    var hidden = ranges.keySet().stream().filter(one -> evidence.get(one).isHidden()).toList();
+    var hidden =
+        ranges.keySet().stream().filter(partition -> evidence.get(partition).isHidden()).toList();
     if (admin.whyNoMarkers().isPresent()) {
       hidden.stream()
-          .filter(one -> history.haveReadersPassed(one, ranges.get(one)))
+          .filter(partition -> history.haveReadersPassed(partition, ranges.get(partition)))
           .forEach(
-              one -> evidence.put(one, new TransactionEvidence(State.ENDED, State.ENDED, false)));
+              partition ->
+                  evidence.put(
+                      partition, new TransactionEvidence(State.ENDED, State.ENDED, false)));
     } else if (!hidden.isEmpty()) {
       var leaders = admin.leaderEpochs(history.topics(), null);
       hidden.forEach(
-          one -> evidence.put(one, history.withLeader(one, evidence.get(one), leaders.get(one))));
+          partition ->
+              evidence.put(
+                  partition,
+                  history.withLeader(partition, evidence.get(partition), leaders.get(partition))));
     }
   }
 

@@ -197,11 +197,13 @@ public final class FailurePolicy {
     }
     boolean isSettled = failing.isAtFault() && failing.attempts() >= onPoison.maxAttempts();
     if (failing.failures() == 1 && !isSettled && cause != FailureCause.STAGE) {
-      var patience =
+      var retryDetail =
           cause == FailureCause.TIMEOUT && !tolerance.isZero()
-              ? " for " + DurationFormat.format(tolerance) + FailureReport.whyPatient(thrown)
+              ? " for "
+                  + DurationFormat.format(tolerance)
+                  + FailureReport.timeoutRetryReason(thrown)
               : "";
-      log.log(failureOf(record, thrown, 1), "will be retried" + patience);
+      log.log(failureOf(record, thrown, 1), "will be retried" + retryDetail);
     }
     return isSettled;
   }

@@ -20,7 +20,7 @@ final class FailureReport {
    * Explains why a record with a {@link FailureCause#TIMEOUT} is retried for the whole outage
    * tolerance.
    */
-  static String whyPatient(Throwable thrown) {
+  static String timeoutRetryReason(Throwable thrown) {
     if (CallCancellation.isMarked(thrown)) {
       return ", because the record may only be slow";
     }

@@ -105,7 +105,7 @@ final class PartitionSeeker {
   boolean mustReplaceConsumer() {
     ignoredLeaders.keySet().removeIf(state -> !partitions.all().contains(state));
     return ignoredLeaders.entrySet().stream()
-        .anyMatch(one -> !one.getValue() || one.getKey().commits.hasCommittedOffset());
+        .anyMatch(entry -> !entry.getValue() || entry.getKey().commits.hasCommittedOffset());
   }
 
   void topicSeen(String name, String id) {
@@ -193,7 +193,9 @@ final class PartitionSeeker {
     return partitions.all().stream()
         .filter(PartitionState::isNew)
         .map(state -> state.partition)
-        .anyMatch(one -> !snapshot.isComplete(one) || !snapshot.committed().containsKey(one));
+        .anyMatch(
+            partition ->
+                !snapshot.isComplete(partition) || !snapshot.committed().containsKey(partition));
   }
 
   private Optional<String> report(Partition partition, PositionChange change) {

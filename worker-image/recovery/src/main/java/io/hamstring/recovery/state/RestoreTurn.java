@@ -59,7 +59,7 @@ final class RestoreTurn {
    * Ends the turn early, so that more partitions can join the next one. Safe to call from any
    * thread.
    */
-  void giveWay() {
+  void endEarly() {
     othersWait = true;
   }
 

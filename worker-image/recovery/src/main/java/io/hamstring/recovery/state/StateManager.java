@@ -265,7 +265,7 @@ public final class StateManager {
               ? due.stream().filter(assignment -> !assignment.changelog.readsAlone()).toList()
               : List.of(first));
     } else if (isTurnShared && due.stream().anyMatch(assignment -> !assignment.wasRequested)) {
-      turn.giveWay();
+      turn.endEarly();
     }
   }
 

@@ -86,12 +86,13 @@ final class TrafficSearch {
       stalledSince = now;
       return Optional.empty();
     }
-    var busy = unblocked(report, one -> !earlier.get(one).equals(before.get(one)));
+    var busy =
+        unblocked(report, partition -> !earlier.get(partition).equals(before.get(partition)));
     if (!busy.isEmpty()) {
       stalledSince = now;
       awaitsCommit = false;
     } else if (now.minus(stalledSince).compareTo(commitTimeout) < 0) {
-      busy = unblocked(report, one -> earlier.get(one).hasBacklog());
+      busy = unblocked(report, partition -> earlier.get(partition).hasBacklog());
     }
     if (busy.isEmpty()) {
       hasGivenUp = true;
@@ -130,15 +131,18 @@ final class TrafficSearch {
   /** The matching partitions, except those in which this worker is waiting. */
   private List<Partition> unblocked(WorkerReport report, Predicate<Partition> matches) {
     var waiting =
-        partitionsOf(report.partitions().stream().filter(one -> one.waiting() != null).toList());
+        partitionsOf(
+            report.partitions().stream().filter(partition -> partition.waiting() != null).toList());
     return earlier.keySet().stream()
         .filter(matches)
-        .filter(one -> !waiting.contains(one))
+        .filter(partition -> !waiting.contains(partition))
         .sorted()
         .toList();
   }
 
   private static List<Partition> partitionsOf(List<WorkerReport.PartitionReport> reports) {
-    return reports.stream().map(one -> new Partition(one.topic(), one.partition())).toList();
+    return reports.stream()
+        .map(partition -> new Partition(partition.topic(), partition.partition()))
+        .toList();
   }
 }

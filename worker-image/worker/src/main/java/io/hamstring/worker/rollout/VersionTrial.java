@@ -50,7 +50,7 @@ public final class VersionTrial {
   private static final int REPORTED_HANDOVERS = 16;
 
   /** Failures that require manual intervention, and are therefore reported immediately. */
-  private static final Set<FailureKind> NEED_A_PERSON =
+  private static final Set<FailureKind> PERMANENT_FAILURES =
       Set.of(FailureKind.NOT_AUTHORIZED, FailureKind.MISCONFIGURED);
 
   private static final Logger LOG = LoggerFactory.getLogger(VersionTrial.class);
@@ -188,7 +188,7 @@ public final class VersionTrial {
       return;
     }
     recoveringSince = recoveringSince == null ? now : recoveringSince;
-    if (NEED_A_PERSON.contains(recovery.cause())
+    if (PERMANENT_FAILURES.contains(recovery.cause())
         || now.minus(recoveringSince).compareTo(MAX_JOIN_TIME) >= 0) {
       joinFailure = problem(VersionProof.describe(recovery), joinFailure, report);
     }
