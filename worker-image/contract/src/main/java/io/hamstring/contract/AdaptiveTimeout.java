@@ -8,7 +8,7 @@ import java.time.Duration;
  */
 public final class AdaptiveTimeout {
 
-  /** Enough for 15 consecutive responses of three seconds each. */
+  /** The default upper limit, which allows for 15 consecutive responses of three seconds each. */
   public static final Duration MAX = Duration.ofSeconds(45);
 
   private final Duration min;

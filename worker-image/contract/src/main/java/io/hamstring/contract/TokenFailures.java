@@ -3,13 +3,16 @@ package io.hamstring.contract;
 import java.util.stream.Stream;
 import javax.security.auth.login.LoginException;
 
-/** How workers and the operator describe a failed OAuth login. The operator's advice follows it. */
+/**
+ * The message texts with which workers and the operator describe a failed OAuth login. The
+ * operator's advice depends on them.
+ */
 public final class TokenFailures {
 
   /** The token endpoint refused the request or did not respond. */
   public static final String NO_TOKEN = "cannot get an access token";
 
-  /** The Kafka client cannot parse the token, or misses a claim. */
+  /** The Kafka client cannot parse the token, or a claim is missing. */
   public static final String UNUSABLE_TOKEN = "cannot use the access token";
 
   private TokenFailures() {}

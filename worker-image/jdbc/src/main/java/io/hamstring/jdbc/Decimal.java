@@ -11,7 +11,10 @@ import java.math.BigDecimal;
  */
 record Decimal(BigDecimal value, boolean hasExponent) {
 
-  /** A short text such as 1e999999999 stands for a number that would exhaust the heap. */
+  /**
+   * The largest scale at which a number with an exponent is expanded, because a short text such as
+   * 1e999999999 would exhaust the heap.
+   */
   private static final int MAX_EXPANDED_SCALE = 1_000;
 
   /** Reads the parser's current token. */
@@ -25,7 +28,10 @@ record Decimal(BigDecimal value, boolean hasExponent) {
     return !hasExponent || Math.abs((long) value.scale()) <= MAX_EXPANDED_SCALE;
   }
 
-  /** Has an exponent only if the JSON had one. {@link BigDecimal} prints 0.00000000 as 0E-8. */
+  /**
+   * Formats the number with an exponent only if the JSON had one, whereas {@link BigDecimal} prints
+   * 0.00000000 as 0E-8.
+   */
   @Override
   public String toString() {
     return hasExponent ? value.toString() : value.toPlainString();

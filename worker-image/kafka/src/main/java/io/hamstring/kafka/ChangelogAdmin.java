@@ -76,7 +76,10 @@ final class ChangelogAdmin {
   private final String user;
   private final Map<String, KnownSettings> knownSettings = new HashMap<>();
 
-  /** As of each topic's latest description. More time would not help these partitions. */
+  /**
+   * The partitions that had no leader in their topic's latest description. A longer timeout would
+   * not help them.
+   */
   private final Set<TopicPartition> withoutLeader = new HashSet<>();
 
   /**

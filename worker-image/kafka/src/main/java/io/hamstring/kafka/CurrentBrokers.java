@@ -116,7 +116,10 @@ public final class CurrentBrokers {
    */
   static final class PartitionCounts implements AutoCloseable {
 
-    /** A series of requests shares one client. A later one verifies the brokers again. */
+    /**
+     * How long a client is reused for a series of requests. A new client verifies the brokers
+     * again.
+     */
     private static final Duration MAX_CLIENT_AGE = Duration.ofSeconds(10);
 
     private final Supplier<Map<String, Object>> adminSettings;

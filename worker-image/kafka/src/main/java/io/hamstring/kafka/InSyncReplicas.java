@@ -24,7 +24,7 @@ record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
   /** Short, because a recovery waits for the answer. */
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A new client needs five responses. */
+  /** The upper limit for slow brokers, from which a new client needs five responses. */
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(16);
 
   /** Returns a check of the worker's output topics, which uses a new admin client each time. */

@@ -51,7 +51,10 @@ final class InputTopicDescriber {
     return topics;
   }
 
-  /** Falls back to the names if a topic was recreated, or the brokers lack this request. */
+  /**
+   * Describes the topics by ID, and falls back to their names if a topic was recreated or the
+   * brokers do not support that request.
+   */
   private CompletableFuture<InputTopics> byId(List<Uuid> ids, String clusterId, int millis) {
     return admin
         .describeTopics(

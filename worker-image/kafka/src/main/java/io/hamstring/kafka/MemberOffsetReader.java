@@ -29,10 +29,16 @@ final class MemberOffsetReader {
 
   private static final Duration FIRST_TURN = Duration.ofSeconds(1);
 
-  /** Other partitions can take a turn that has not been used for this long. */
+  /**
+   * A pending request that has not been polled for this long can be replaced by a request for other
+   * partitions.
+   */
   private static final Duration IDLE_TURN = Duration.ofMillis(500);
 
-  /** After this time without a call, the caller has given up, or the process was paused. */
+  /**
+   * A pending request is abandoned after this long without a call, because the caller has given up
+   * or the process was paused.
+   */
   private static final Duration MAX_GAP = Duration.ofSeconds(2);
 
   private static final long WAKEUP_DELAY_MILLIS = 5;
@@ -53,8 +59,8 @@ final class MemberOffsetReader {
   private final AdaptiveTimeout turn = new AdaptiveTimeout(FIRST_TURN);
 
   /**
-   * The sets whose requests may still be in flight from an earlier turn. The client would continue
-   * such a request, so the next response for the set can be outdated.
+   * The sets whose requests may still be in flight after they were abandoned. The client would
+   * continue such a request, so the next response for the set can be outdated.
    */
   private final Set<Set<Partition>> abandoned = new HashSet<>();
 
@@ -106,7 +112,7 @@ final class MemberOffsetReader {
     return true;
   }
 
-  /** Lets the next call ask about any partitions, and ignores the response that is awaited. */
+  /** Abandons the pending request, so that the next call can ask about any partitions. */
   void endTurn() {
     if (!pending.isEmpty()) {
       abandoned.add(pending);
@@ -114,7 +120,7 @@ final class MemberOffsetReader {
     pending = Set.of();
   }
 
-  /** Sends one request, whose late response no later call uses. */
+  /** Sends a single request. If it times out, later calls ignore its response. */
   void readOnce(Set<Partition> partitions, Duration timeout) {
     if (read(partitions, timeout).isEmpty()) {
       abandoned.add(Set.copyOf(partitions));

@@ -38,7 +38,10 @@ final class OffsetSnapshotReader {
   /** The longest wait for a partition that is described as having no leader. */
   private static final Duration ELECTION_WAIT = Duration.ofSeconds(1);
 
-  /** A leader gets three requests, while the other responses can come from different brokers. */
+  /**
+   * Leaders get this multiple of the time that the other responses took, because a leader receives
+   * three requests, while the others can go to different brokers.
+   */
   private static final int LEADER_REQUESTS = 3;
 
   private final KafkaOffsetReader reader;
@@ -68,7 +71,10 @@ final class OffsetSnapshotReader {
       return sentAt - notBefore >= 0 && !response.isCompletedExceptionally();
     }
 
-    /** A response for a former topic is wrong, and a former leader may never respond. */
+    /**
+     * Whether the request still applies. A response for a since recreated topic is wrong, and a
+     * former leader may never respond.
+     */
     boolean fits(Partition partition, InputTopics current) {
       return topics.getNow(InputTopics.NONE).hasSameLeader(partition, current);
     }
@@ -159,7 +165,10 @@ final class OffsetSnapshotReader {
                     .thenApply(others -> combine(partitions, stable, others)));
   }
 
-  /** Where a partition without an offset starts can depend on the offsets of the others. */
+  /**
+   * Reads the offsets of the group's other partitions if a requested one has no offset, because its
+   * start position can depend on them.
+   */
   private CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> offsetsOfOthers(
       Map<TopicPartition, OffsetAndMetadata> stable, int millis) {
     if (stable.values().stream().allMatch(offset -> offset != null)) {
@@ -174,7 +183,10 @@ final class OffsetSnapshotReader {
         .toCompletableFuture();
   }
 
-  /** The client leaves out partitions whose offset is part of an open transaction. */
+  /**
+   * Merges both responses. A requested partition that is missing from {@code stable} has its offset
+   * in an open transaction.
+   */
   private static GroupOffsets combine(
       Set<Partition> requested,
       Map<TopicPartition, OffsetAndMetadata> stable,
@@ -263,7 +275,10 @@ final class OffsetSnapshotReader {
         leaderEpochs);
   }
 
-  /** A request that has timed out is remembered, so that the next one gets more time. */
+  /**
+   * Takes a leader's response. A request that has timed out is remembered, so that the next one
+   * gets more time.
+   */
   private Optional<LeaderResponse> take(Partition partition, RangeRequest request) {
     Optional<LeaderResponse> response = Optional.empty();
     try {

@@ -22,7 +22,7 @@ final class OutputPartitions {
   private final Duration propagationTime;
   private final Map<String, Integer> counts = new HashMap<>();
 
-  /** The partition count of each topic that has outlasted the propagation time. */
+  /** The partition count of each topic, once it has stayed the same for the propagation time. */
   private final Map<String, Integer> settledCounts = new HashMap<>();
 
   /**

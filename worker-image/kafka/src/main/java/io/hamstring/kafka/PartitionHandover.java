@@ -44,7 +44,10 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
    */
   public record Offsets(long committed, long stable, long end) {
 
-    /** Workers commit past transaction markers, and cannot read past an open transaction. */
+    /**
+     * Whether readable records remain. It compares with the last stable offset, because workers
+     * commit past transaction markers but cannot read past an open transaction.
+     */
     public boolean hasBacklog() {
       return committed < stable;
     }

@@ -13,7 +13,7 @@ final class TestTables {
 
   private final Map<String, LookupTableStore> stores = new ConcurrentHashMap<>();
 
-  /** Null until {@code init} has returned. */
+  /** The tables that the stage requested in {@code init}; null until {@code init} has returned. */
   private volatile Set<String> requestedInInit;
 
   /** Runs the stage's {@code init}, during which the tables cannot be read, as in a worker. */

@@ -13,7 +13,7 @@ final class UnexpectedExceptionLog {
   private static final String DRIVER = StageTestDriver.class.getName();
   private static final int MAX_FRAMES = 3;
 
-  /** A chain of causes can be circular. */
+  /** Limits the search for the root cause, because a chain of causes can be circular. */
   private static final int MAX_CAUSES = 20;
 
   /** Where an exception was thrown. Excludes the message, which often quotes the record. */

@@ -38,7 +38,7 @@ final class ClientTls {
 
   private static final char[] NO_PASSWORD = {};
 
-  // Null selects the JVM's default.
+  // The key managers for the client certificate; null selects the JVM's default.
   private final KeyManager[] keys;
   private final TrustManager[] trust;
 

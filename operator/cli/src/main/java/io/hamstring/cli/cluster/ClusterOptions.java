@@ -29,7 +29,7 @@ public final class ClusterOptions {
   private final Map<String, String> variables;
   private final Redirect pluginMessages;
 
-  /** Null until a task runs. */
+  /** The connection to the API server; null until {@link #run} is called. */
   private Connection connection;
 
   @Spec(Spec.Target.MIXEE)
@@ -60,7 +60,7 @@ public final class ClusterOptions {
       description = "Show this help message.")
   private boolean help;
 
-  /** The work of a command. */
+  /** A command's action, which runs with a Kubernetes client. */
   @FunctionalInterface
   public interface Task {
 

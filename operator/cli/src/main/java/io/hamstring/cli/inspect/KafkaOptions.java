@@ -45,7 +45,7 @@ final class KafkaOptions {
       description = "Kafka client properties file for TLS and authentication.")
   private Path commandConfig;
 
-  /** What a command does with Kafka. */
+  /** A command's action, which reads from Kafka. */
   @FunctionalInterface
   interface Task {
     void run(TopicReader reader) throws IOException;

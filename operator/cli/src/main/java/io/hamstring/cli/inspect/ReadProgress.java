@@ -24,7 +24,7 @@ final class ReadProgress {
     this.nanoTime = nanoTime;
   }
 
-  /** Adds offsets that will be read. */
+  /** Adds to the total number of offsets that will be read. */
   void expect(long offsets) {
     total += offsets;
     reportedAt = nanoTime.getAsLong();

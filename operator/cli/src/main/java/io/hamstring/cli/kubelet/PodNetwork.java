@@ -18,7 +18,10 @@ final class PodNetwork {
 
   private static final String SHARED_ADDRESS = "127.0.0.1";
 
-  /** Addresses 127.0.1.1 to 127.0.254.254. */
+  /**
+   * The number of values used for each of the last two octets, which gives the addresses 127.0.1.1
+   * to 127.0.254.254.
+   */
   private static final int ADDRESSES_PER_BLOCK = 254;
 
   private static final int ADDRESSES = ADDRESSES_PER_BLOCK * ADDRESSES_PER_BLOCK;

@@ -13,7 +13,10 @@ import java.time.Duration;
  */
 final class WorkerShutdown {
 
-  /** Longer than the grace period of a worker's pod. */
+  /**
+   * How long to wait for the workers to stop, which exceeds the termination grace period of their
+   * pods.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(75);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

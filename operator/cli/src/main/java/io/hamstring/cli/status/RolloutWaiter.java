@@ -30,7 +30,10 @@ final class RolloutWaiter {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** Limits the load on the API server, because each poll reads all pipelines. */
+  /**
+   * The poll interval grows by one second per this many pipelines, which limits the load on the API
+   * server because each poll reads all pipelines.
+   */
   private static final int PIPELINES_PER_INTERVAL = 50;
 
   private final PrintStream out;

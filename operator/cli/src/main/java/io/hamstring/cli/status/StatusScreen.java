@@ -194,8 +194,8 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   }
 
   /**
-   * The active problems, worst first, followed by the summary conditions whose reason is not
-   * already listed.
+   * The active problems, worst first, and the summary conditions whose reason is not already
+   * listed.
    */
   private List<PipelineCondition> problems() {
     var candidates = new ArrayList<PipelineCondition>();

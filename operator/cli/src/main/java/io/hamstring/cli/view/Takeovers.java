@@ -13,7 +13,7 @@ public final class Takeovers {
   private final RunPage page;
   private final List<Kill> pending = new ArrayList<>();
 
-  /** Uses the assignments that {@code page} receives. */
+  /** Creates a tracker that reads the partition assignments from {@code page}. */
   public Takeovers(RunPage page) {
     this.page = page;
   }

@@ -42,7 +42,7 @@ public final class CatchUpDetector {
     rounds++;
     boolean isIdle = ends.equals(target);
     target = ends;
-    // Each round takes a record at least one stage further.
+    // Each round moves a record at least one stage further, so one round per stage is enough.
     return isIdle || rounds >= stages.size() && !ends(snapshot, inputTopics).equals(firstInputEnds);
   }
 

@@ -26,7 +26,7 @@ public final class RegistryRecords implements AutoCloseable {
 
   private final List<Stage> stages;
 
-  /** Null if no stage uses a registry. */
+  /** The registry's schemas; null if no stage uses a registry. */
   private final SchemaCache schemas;
 
   public RegistryRecords(List<Stage> stages, RegistryClient.Secrets secrets) {

@@ -76,7 +76,8 @@ public final class ChangesTestMain {
           }
         });
     if (slow != null) {
-      // A request that the worker has abandoned must not delay the next one.
+      // Use a thread per request, so that a request that the worker has abandoned does not delay
+      // the next one.
       server.setExecutor(task -> new Thread(task).start());
     }
     server.start();

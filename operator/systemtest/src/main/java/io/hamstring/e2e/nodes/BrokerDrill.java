@@ -15,7 +15,10 @@ final class BrokerDrill {
   private static final int FIRST_FAULT_AT = 20;
   private static final int CUT_SECONDS = 35;
 
-  /** Long enough for the broker to be in sync and to lead its partitions again. */
+  /**
+   * The time between faults, long enough for the broker to rejoin the ISR and lead its partitions
+   * again.
+   */
   private static final int SECONDS_PER_FAULT = 100;
 
   /** The conditions of {@code spec.alerts}. */

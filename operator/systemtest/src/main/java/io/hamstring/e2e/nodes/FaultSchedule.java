@@ -58,7 +58,7 @@ final class FaultSchedule {
     return entries;
   }
 
-  /** All faults, and those of workers twice. */
+  /** The faults of {@link Fault#DRAWN} in random order, with the worker faults included twice. */
   private static List<Fault> shuffled(Random random) {
     var faults = new ArrayList<>(Fault.DRAWN);
     faults.addAll(List.of(Fault.KILL_WORKER, Fault.FREEZE_WORKER));

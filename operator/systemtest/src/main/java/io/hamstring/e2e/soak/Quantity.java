@@ -17,7 +17,7 @@ enum Quantity {
     this.tolerance = tolerance;
   }
 
-  /** The most growth that counts as noise. */
+  /** The largest growth that still counts as noise. */
   long tolerance() {
     return tolerance;
   }

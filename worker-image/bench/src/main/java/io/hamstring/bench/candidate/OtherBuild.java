@@ -15,7 +15,7 @@ import java.util.List;
 /** Another checkout, such as the last release. Its library runs with this build's Kafka clients. */
 public final class OtherBuild {
 
-  /** The name of its candidates. */
+  /** The name of the baseline's candidates. */
   public static final String NAME = "baseline";
 
   private static final List<String> MODULES = List.of("contract", "stage-api", "recovery", "kafka");

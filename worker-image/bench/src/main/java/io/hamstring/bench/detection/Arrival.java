@@ -9,7 +9,7 @@ import java.util.Random;
 
 /** The ways in which the lines of a log reach the collector. */
 enum Arrival {
-  /** In the order of their times. */
+  /** The lines arrive in timestamp order. */
   SORTED,
   /**
    * A producer without keys fills six partitions in turn, and the partitions are read with delays

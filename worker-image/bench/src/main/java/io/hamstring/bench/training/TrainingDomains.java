@@ -10,7 +10,7 @@ import java.util.Set;
  */
 final class TrainingDomains {
 
-  /** Providers whose customers have a domain each. */
+  /** Hosting and dynamic DNS providers that give each customer a subdomain. */
   private static final Set<String> PROVIDERS =
       Set.of(
           ("3utilities.com ddns.net ddnss.de dnsalias.com dnsdynamic.org duckdns.org"

@@ -67,7 +67,7 @@ public record Input(int valueSize, int keys, boolean hasOrders) {
     return keys == 0 ? null : (KEY_PREFIX + keyNumber(position)).getBytes(US_ASCII);
   }
 
-  /** Each key belongs to one partition. */
+  /** The key number of the record at a position. Each key belongs to one partition. */
   int keyNumber(Position position) {
     int keysOfPartition = (keys - position.partition() + PARTITIONS - 1) / PARTITIONS;
     var random = new SplittableRandom(position.number());

@@ -35,6 +35,8 @@ public record LookupReport(List<Table> tables, long limit, boolean nearlyFull) {
       Wait waiting) {}
 
   /**
+   * Why the worker is waiting for a table.
+   *
    * @param cause one of the {@code TABLE_} causes, or null if this version does not know it
    * @param detail names the table, the problem and the remedy
    */

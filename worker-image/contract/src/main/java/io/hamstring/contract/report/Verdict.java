@@ -7,15 +7,20 @@ import java.time.Duration;
  * follows. Operator and worker both use this table.
  */
 public enum Verdict {
-  /** They have not reached the record yet, or do not respond. */
+  /** The proven workers have not reached the record yet, or do not respond. */
   PENDING(false, false),
-  /** They committed past the record, and none discarded a record, failed or exited meanwhile. */
+  /**
+   * The proven workers committed past the record, and none of them discarded a record, failed or
+   * exited meanwhile.
+   */
   CONFIRMED(false, true),
-  /** They discarded records too, so the record may be bad. */
+  /** The proven workers also discarded records, so the record may be bad. */
   EXCUSED(true, false),
-  /** They failed too, or one exited and may have discarded the record. */
+  /** The proven workers also failed, or one of them exited and may have discarded the record. */
   INCONCLUSIVE(false, false),
-  /** They are gone or keep failing, so waiting for their verdict would strand a fix. */
+  /**
+   * The proven workers are gone or keep failing, so waiting for their verdict would block a fix.
+   */
   UNAVAILABLE(true, false);
 
   private final boolean keepsTolerance;

@@ -14,7 +14,7 @@ public record UnknownValue(String field, String value) {
   /** What dnsmasq writes for a name with control characters or non-ASCII bytes. */
   private static final String UNPRINTED = "<name unprintable>";
 
-  /** The first such value of a line in the sensor's format. */
+  /** The first value that prevents evaluation of a line in the sensor's format, if any. */
   public static Optional<UnknownValue> in(JsonNode line) {
     var code = DnsFields.responseCode(line);
     if (!DnsFields.isKnownResponseCode(code) || isNotText(line.path(DnsFields.RESPONSE_CODE))) {

@@ -20,7 +20,9 @@ public final class TableUnavailableException extends RuntimeException {
   }
 
   /**
-   * @param user how messages name the worker's Kafka user
+   * The worker is not authorized to read the topic.
+   *
+   * @param user the worker's Kafka user, for the message
    */
   public static TableUnavailableException forbidden(String user) {
     return new TableUnavailableException(

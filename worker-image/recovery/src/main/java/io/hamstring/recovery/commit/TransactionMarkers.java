@@ -40,7 +40,7 @@ final class TransactionMarkers {
   /** The timeout for routine checks, which must not delay the next transaction for long. */
   private static final Duration QUICK_CHECK = Duration.ofSeconds(1);
 
-  /** The limit up to which slow brokers get more time for such a check. */
+  /** The maximum to which the timeout of routine checks grows with slow brokers. */
   private static final Duration SLOW_CHECK = Duration.ofSeconds(16);
 
   /** The time between two calls of {@link #checkCommits}. */

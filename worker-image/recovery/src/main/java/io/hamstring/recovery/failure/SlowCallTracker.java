@@ -107,7 +107,10 @@ public final class SlowCallTracker {
         givenUpAt);
   }
 
-  /** The cancellation of a retry keeps what is already known about its records. */
+  /**
+   * Records a timed-out call, unless one at the same or a lower offset is known, so that cancelling
+   * a retry keeps the earlier details.
+   */
   private void add(PartitionState partition, TimedOutCall call) {
     removePassed();
     timedOut.merge(partition, call, (known, next) -> next.offset() < known.offset() ? next : known);

@@ -36,6 +36,8 @@ final class LookupReporter {
   }
 
   /**
+   * Builds the report of all tables.
+   *
    * @param state null for a stateless stage
    */
   LookupReport report(List<TableFollower> tables, StateUsage state) {

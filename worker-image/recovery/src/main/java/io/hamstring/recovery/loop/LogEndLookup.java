@@ -23,7 +23,10 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
 
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
 
-  /** A slow leader needs a connection and three responses. A missing one is not waited for. */
+  /**
+   * How long to wait for a slow leader, which needs a connection and three responses. A partition
+   * that has no leader does not cause this wait.
+   */
   private static final Duration LEADER_WAIT = Duration.ofSeconds(20);
 
   private final ConsumerClient consumer;

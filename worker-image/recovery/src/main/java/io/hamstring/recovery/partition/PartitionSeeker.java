@@ -112,7 +112,10 @@ final class PartitionSeeker {
     firstTopicIds.putIfAbsent(name, id);
   }
 
-  /** Returns whether this loss is new, so that no earlier request says anything about it. */
+  /**
+   * Records an out-of-range position, and returns whether it is new, in which case the responses to
+   * earlier requests do not cover it.
+   */
   boolean positionLost(ConsumerClient consumer, PartitionState state, long offset) {
     if (foreignEpochs.remove(state) && offset < state.position().offset()) {
       // After the seek, the consumer reports the truncation again if it is real.

@@ -12,7 +12,10 @@ import java.time.Instant;
  */
 final class UnansweredRequest {
 
-  /** A start takes this long with a distant Kafka that is healthy. */
+  /**
+   * Waits shorter than this are not reported, because a start can take this long with a healthy but
+   * distant Kafka cluster.
+   */
   private static final Duration ORDINARY_WAIT = Duration.ofSeconds(3);
 
   private static final String OFFSETS =
@@ -42,7 +45,9 @@ final class UnansweredRequest {
     await(CONFIRMATION);
   }
 
-  /** A repeated request keeps the time of the first one. */
+  /**
+   * Records the request that is awaited. A repeated request keeps the start time of the first one.
+   */
   private void await(String request) {
     if (!request.equals(message)) {
       clear();

@@ -50,7 +50,7 @@ final class OffsetCheck {
    */
   void request() {
     if (truncated != null) {
-      // Starting over would discard the responses of slow brokers.
+      // A check is already running, and restarting it would discard the responses of slow brokers.
       return;
     }
     requestNumber++;

@@ -27,7 +27,8 @@ record TrialCriteria(
 
   /**
    * Derives the criteria from the rollout ConfigMap. A failure is pending until the ConfigMap
-   * excuses it, because the kubelet can take longer to update that than a short retrial lasts.
+   * excuses it, because the kubelet can take longer to update the ConfigMap than a short retrial
+   * lasts.
    *
    * @param failed the latest record on which this worker has failed
    */
