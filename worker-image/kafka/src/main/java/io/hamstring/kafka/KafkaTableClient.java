@@ -22,7 +22,9 @@ final class KafkaTableClient implements TableClient {
   private final CurrentLogEndReader currentLogEnds;
 
   /**
-   * @param user how messages name the worker's Kafka user
+   * Creates a client for the topic.
+   *
+   * @param user the worker's Kafka user, for messages
    */
   KafkaTableClient(
       String topic,
@@ -48,7 +50,8 @@ final class KafkaTableClient implements TableClient {
   private static Map<String, Object> consumerSettings(ClientProperties properties) {
     var settings = properties.changelogConsumer();
     settings.put("client.id", clientId(properties));
-    // A follower learns the high watermark later than its leader, which would delay the input.
+    // Fetch from the leader, because a follower learns the high watermark later, which would delay
+    // the input.
     settings.remove("client.rack");
     // A fetch returns with the first new row or marker, and waits long while the table is idle.
     settings.put("fetch.min.bytes", 1);

@@ -145,7 +145,10 @@ final class OffsetSnapshotReader {
     return new Read(now, topics, offsets, ended, ranges);
   }
 
-  /** A read of the topics alone is quicker, so it must not shorten the next timeout. */
+  /**
+   * Records the duration of a read. A read without partitions is quicker, so it must not shorten
+   * the next timeout.
+   */
   private Duration noteReadTime(Set<Partition> partitions, Duration duration) {
     lastReadTime = partitions.isEmpty() ? longer(lastReadTime, duration) : duration;
     return duration;

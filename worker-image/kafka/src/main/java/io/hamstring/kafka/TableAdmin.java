@@ -29,11 +29,12 @@ import org.apache.kafka.common.TopicPartition;
 final class TableAdmin {
 
   /**
-   * The client retries a missing topic or leader until it times out, so metadata must explain it.
+   * After this wait, the metadata is checked for a cause, because the client retries a missing
+   * topic or leader until it times out.
    */
   private static final Duration EXPLAIN_AFTER = Duration.ofMillis(500);
 
-  /** The request timeout after a call has timed out, so that a slow broker stops nothing. */
+  /** The request timeout after a call has timed out, long enough for a slow broker. */
   private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(30);
 
   private final String topic;
@@ -117,7 +118,10 @@ final class TableAdmin {
     }
   }
 
-  /** After a failure, a new client reads the credentials again and has no abandoned calls. */
+  /**
+   * Runs a call, and discards the client on failure, because a new client reloads the credentials
+   * and has no abandoned calls.
+   */
   private <T> T withClient(Function<Admin, T> call) {
     boolean hasSucceeded = false;
     try {

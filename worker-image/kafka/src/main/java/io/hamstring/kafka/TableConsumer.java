@@ -37,7 +37,10 @@ final class TableConsumer {
 
   private static final Duration POLL = Duration.ofSeconds(5);
 
-  /** A poll does not return early when the consumer finds the beginning of an empty partition. */
+  /**
+   * A short poll timeout while positions are unknown, because a poll does not return early when the
+   * consumer finds the beginning of an empty partition.
+   */
   private static final Duration LOCATING_POLL = Duration.ofMillis(50);
 
   private final String topic;
@@ -60,8 +63,9 @@ final class TableConsumer {
   private volatile boolean isClosed;
 
   /**
-   * The consumer keeps its positions in a recreated topic. It fetches by topic ID, so it reaches
-   * the new topic only after a metadata update, of which it notifies its deserializers.
+   * Detects metadata updates, of which the consumer notifies its deserializers. The consumer keeps
+   * its positions in a recreated topic, but it fetches by topic ID, so it reaches the new topic
+   * only after such an update.
    */
   private static final class MetadataWatch extends ByteArrayDeserializer
       implements ClusterResourceListener {
@@ -170,7 +174,10 @@ final class TableConsumer {
     assigned = partitions;
   }
 
-  /** Also replaces the consumer, which remembers the leader epochs of the former log. */
+  /**
+   * Forgets all positions and replaces the consumer, which remembers the leader epochs of the
+   * former log.
+   */
   void rewind() {
     disconnectUnlessInUse();
     positions.clear();

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
  * Finds out how far a lookup table must be read, and whether its topic still has the history that
  * was read so far. It waits for the brokers, so it runs off the loop thread, one call at a time.
  *
- * <p>Most checks are a single request for the high watermarks. A recreated topic with higher ones
- * is noticed by the reader, which has to fetch the difference.
+ * <p>Most checks are a single request for the high watermarks. A recreated topic with higher
+ * offsets is noticed by the reader, which has to fetch the difference.
  */
 final class EndOffsetCheck {
 
@@ -28,7 +28,7 @@ final class EndOffsetCheck {
   private final String topic;
   private final TableClient client;
 
-  /** Null before the first check. */
+  /** The ID of the table's topic; null before the first check. */
   private String topicId;
 
   private Set<Partition> partitions = Set.of();
@@ -38,6 +38,8 @@ final class EndOffsetCheck {
   sealed interface Result {}
 
   /**
+   * The end offsets of the table's partitions.
+   *
    * @param lastStableOffsets empty unless they were requested
    */
   record Ends(
@@ -55,6 +57,8 @@ final class EndOffsetCheck {
   }
 
   /**
+   * Runs one check.
+   *
    * @param reached offsets that the partitions were known to have reached before this check
    * @param findsTransactions whether to request the last stable offsets as well
    */

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 public final class LookupManager {
 
   /**
-   * Tables may grow by this part of the shared memory although the state stores occupy it. The
-   * stores' limit shrinks in turn, so that they drop expired entries or move to other workers.
+   * Tables can grow into 1/16 of the shared memory even if the state stores occupy it. The stores'
+   * limit then shrinks, so that they drop expired entries or move to other workers.
    */
   private static final int OVERDRAFT_PART = 16;
 

@@ -27,10 +27,13 @@ final class TableFollower {
 
   private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(25);
 
-  /** While the loader is behind, further checks find out why. */
+  /** The interval of further checks, which find the cause while the loader is behind. */
   private static final Duration DIAGNOSIS_INTERVAL = Duration.ofMillis(500);
 
-  /** A table that does not fit is loaded again after this time, because rows may be gone. */
+  /**
+   * A table that does not fit is loaded again after this time, because rows may have been deleted
+   * since.
+   */
   private static final Duration RELOAD_DELAY = Duration.ofMinutes(1);
 
   /** A loader that is behind, and has not advanced for this long, is no longer merely loading. */
@@ -92,7 +95,7 @@ final class TableFollower {
     reset(now);
   }
 
-  /** The store keeps its rows until the new loader's first turn. */
+  /** Starts the table over. The store keeps its rows until the new loader's first turn. */
   private void reset(long now) {
     check = new EndOffsetCheck(source.topic(), source.client());
     loader = new TableLoader(source, (long) (context.random() * Long.MAX_VALUE));
@@ -214,6 +217,8 @@ final class TableFollower {
   }
 
   /**
+   * Starts a turn of the loader.
+   *
    * @param maxBytes the memory that this table may use
    */
   void read(long maxBytes) {
