@@ -316,8 +316,8 @@ final class ChangelogAdmin {
   private void noteLeaders(TopicDescription topic) {
     withoutLeader.removeIf(partition -> partition.topic().equals(topic.name()));
     topic.partitions().stream()
-        .filter(one -> one.leader() == null || one.leader().isEmpty())
-        .forEach(one -> withoutLeader.add(new TopicPartition(topic.name(), one.partition())));
+        .filter(info -> info.leader() == null || info.leader().isEmpty())
+        .forEach(info -> withoutLeader.add(new TopicPartition(topic.name(), info.partition())));
   }
 
   private String inputOf(String changelog) {

@@ -39,7 +39,8 @@ final class InputTopicDescriber {
 
   CompletableFuture<InputTopics> describe(int timeoutMillis) {
     var known = latest;
-    var ids = known.summaries().values().stream().map(one -> Uuid.fromString(one.id())).toList();
+    var ids =
+        known.summaries().values().stream().map(summary -> Uuid.fromString(summary.id())).toList();
     boolean knowsAll =
         known.summaries().keySet().containsAll(names) && !ids.contains(Uuid.ZERO_UUID);
     var described = knowsAll ? byId(ids, known.clusterId(), timeoutMillis) : byName(timeoutMillis);
@@ -108,9 +109,10 @@ final class InputTopicDescriber {
           topic.name(),
           new OffsetSnapshot.Topic(topic.topicId().toString(), topic.partitions().size()));
       topic.partitions().stream()
-          .filter(one -> one.leader() != null && !one.leader().isEmpty())
+          .filter(info -> info.leader() != null && !info.leader().isEmpty())
           .forEach(
-              one -> leaders.put(new Partition(topic.name(), one.partition()), one.leader().id()));
+              info ->
+                  leaders.put(new Partition(topic.name(), info.partition()), info.leader().id()));
     }
     return new InputTopics(clusterId, summaries, leaders);
   }

@@ -305,7 +305,7 @@ final class OffsetSnapshotReader {
             .completeOnTimeout(false, left, TimeUnit.NANOSECONDS));
   }
 
-  private static Duration longer(Duration one, Duration other) {
-    return Collections.max(List.of(one, other));
+  private static Duration longer(Duration left, Duration right) {
+    return Collections.max(List.of(left, right));
   }
 }

@@ -125,8 +125,9 @@ final class RoutedTopics {
       }
       return failure
           .filter(
-              one ->
-                  KafkaErrorClassifier.kind(KafkaOperation.SEND, one) == FailureKind.TOPIC_MISSING)
+              cause ->
+                  KafkaErrorClassifier.kind(KafkaOperation.SEND, cause)
+                      == FailureKind.TOPIC_MISSING)
           .isPresent();
     } catch (KafkaException noClient) {
       return false;

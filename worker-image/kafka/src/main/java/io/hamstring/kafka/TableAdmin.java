@@ -35,7 +35,7 @@ final class TableAdmin {
   private static final Duration EXPLAIN_AFTER = Duration.ofMillis(500);
 
   /** The request timeout after a call has timed out, long enough for a slow broker. */
-  private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration SLOW_BROKER_TIMEOUT = Duration.ofSeconds(30);
 
   private final String topic;
   private final Supplier<Map<String, Object>> properties;
@@ -77,7 +77,8 @@ final class TableAdmin {
 
   Map<Partition, Long> endOffsets(Set<Partition> partitions, IsolationLevel isolation) {
     var requests = new HashMap<TopicPartition, OffsetSpec>();
-    partitions.forEach(one -> requests.put(KafkaTypeConverter.toKafka(one), OffsetSpec.latest()));
+    partitions.forEach(
+        partition -> requests.put(KafkaTypeConverter.toKafka(partition), OffsetSpec.latest()));
     return withClient(
         admin -> {
           var response = admin.listOffsets(requests, new ListOffsetsOptions(isolation)).all();
@@ -145,7 +146,7 @@ final class TableAdmin {
     if (admin == null) {
       var settings = properties.get();
       if (hasTimedOut) {
-        int millis = (int) PATIENT_TIMEOUT.toMillis();
+        int millis = (int) SLOW_BROKER_TIMEOUT.toMillis();
         settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, millis);
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 2 * millis);
       }

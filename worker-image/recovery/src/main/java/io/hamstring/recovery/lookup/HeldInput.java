@@ -64,7 +64,7 @@ final class HeldInput {
 
   /** Admits the records up to this poll. A negative number holds all records back. */
   void release(long poll) {
-    held.keySet().removeIf(one -> partitions.find(one.partition, one.epoch).isEmpty());
+    held.keySet().removeIf(state -> partitions.find(state.partition, state.epoch).isEmpty());
     held.forEach(
         (partition, fetches) -> {
           while (!fetches.isEmpty() && fetches.getFirst().poll() <= poll) {
@@ -80,6 +80,6 @@ final class HeldInput {
     return held.values().stream()
         .flatMap(fetches -> fetches.stream().filter(fetch -> fetch.poll() > poll).limit(1))
         .map(Fetch::at)
-        .min((one, other) -> Long.signum(one.nanos() - other.nanos()));
+        .min((left, right) -> Long.signum(left.nanos() - right.nanos()));
   }
 }

@@ -23,7 +23,7 @@ public final class LookupManager {
    * Tables can grow into 1/16 of the shared memory even if the state stores occupy it. The stores'
    * limit then shrinks, so that they drop expired entries or move to other workers.
    */
-  private static final int OVERDRAFT_PART = 16;
+  private static final int OVERDRAFT_DIVISOR = 16;
 
   private final List<TableFollower> tables;
   private final LoopContext context;
@@ -78,7 +78,7 @@ public final class LookupManager {
     for (var table : tables) {
       table.checkIfDue(input.latestPoll(), now);
       if (table.isReadDue(now) && !(table.dropsRows() && hasRunningCalls.getAsBoolean())) {
-        long ofState = Math.max(0, stateBytes.getAsLong() - limit / OVERDRAFT_PART);
+        long ofState = Math.max(0, stateBytes.getAsLong() - limit / OVERDRAFT_DIVISOR);
         table.read(Math.max(0, limit - ofState - (bytes() - table.progress().bytes())));
       }
       released = Math.min(released, table.releasedPoll());

@@ -19,8 +19,9 @@ public final class TableStores {
     tables =
         settings.stream()
             .map(
-                one ->
-                    new Table(new LookupTableStore(one.name()), new AtomicBoolean(), one.topic()))
+                table ->
+                    new Table(
+                        new LookupTableStore(table.name()), new AtomicBoolean(), table.topic()))
             .toList();
   }
 

@@ -16,7 +16,7 @@ final class UnansweredRequest {
    * Waits shorter than this are not reported, because a start can take this long with a healthy but
    * distant Kafka cluster.
    */
-  private static final Duration ORDINARY_WAIT = Duration.ofSeconds(3);
+  private static final Duration MIN_REPORTED_WAIT = Duration.ofSeconds(3);
 
   private static final String OFFSETS =
       "the brokers have not answered the request for the offsets of %s for %d s; check their load and the network";
@@ -63,7 +63,7 @@ final class UnansweredRequest {
   }
 
   void report() {
-    if (message == null || context.nanos() - sinceNanos < ORDINARY_WAIT.toNanos()) {
+    if (message == null || context.nanos() - sinceNanos < MIN_REPORTED_WAIT.toNanos()) {
       return;
     }
     long seconds = Duration.ofNanos(context.nanos() - sinceNanos).toSeconds();

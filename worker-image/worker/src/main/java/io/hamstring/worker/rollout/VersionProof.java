@@ -27,12 +27,12 @@ import java.util.stream.Stream;
  */
 final class VersionProof {
 
-  private static final Duration WITH_TRAFFIC = Duration.ofSeconds(30);
+  private static final Duration REQUIRED_TRAFFIC_TIME = Duration.ofSeconds(30);
 
   /** At most this much of the gap between two commits counts as time with traffic. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(7);
 
-  private static final Duration MAX_TROUBLE = Duration.ofSeconds(5);
+  private static final Duration MAX_FAILURE_TIME = Duration.ofSeconds(5);
 
   /** How long records may wait for a commit, unless slow batches are normal. */
   static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
@@ -111,7 +111,9 @@ final class VersionProof {
 
   /** Ends a failed attempt. Its good and its failed records still count towards the tolerance. */
   void startAgain(WorkerReport report) {
-    report.partitions().forEach(one -> RolloutState.recordId(one).ifPresent(failedRecords::add));
+    report
+        .partitions()
+        .forEach(partition -> RolloutState.recordId(partition).ifPresent(failedRecords::add));
     goodInAttempt = 0;
     waits.clear();
     hasHadRecords = false;
@@ -159,7 +161,7 @@ final class VersionProof {
     if (trouble.isPresent()) {
       restartTrial();
       troubleSince = troubleSince == null ? now : troubleSince;
-      return trouble.filter(any -> now.minus(troubleSince).compareTo(MAX_TROUBLE) >= 0);
+      return trouble.filter(any -> now.minus(troubleSince).compareTo(MAX_FAILURE_TIME) >= 0);
     }
     troubleSince = null;
     if (isDiscardingKnownBad(report, knownBad) && !criteria.runsProvenCode()) {
@@ -194,14 +196,14 @@ final class VersionProof {
       countWaits(judged, waitsForTable ? Duration.ZERO : elapsed, now);
     }
     // A stage that keeps committing is only slowed down by its table, so its trial continues.
-    if (waitsForTable && trialStart != null && !hasCommittedSince(now.minus(MAX_TROUBLE))) {
+    if (waitsForTable && trialStart != null && !hasCommittedSince(now.minus(MAX_FAILURE_TIME))) {
       trialStart = trialStart.plus(elapsed);
     }
   }
 
   private void advanceTrial(TrialCriteria criteria, boolean hasToleratedFailures, Duration now) {
     var isOutputShown = outputs > 0 || criteria.runsProvenCode();
-    if (trialStart == null && trafficTime.compareTo(WITH_TRAFFIC) >= 0) {
+    if (trialStart == null && trafficTime.compareTo(REQUIRED_TRAFFIC_TIME) >= 0) {
       trialStart = trafficSince;
     } else if (trialStart == null && hasToleratedFailures && isOutputShown) {
       // Blocked partitions produce no further output that could start the trial.
@@ -226,8 +228,8 @@ final class VersionProof {
   private Optional<FailedRecord> stuckRecord(List<PartitionReport> judged) {
     var longest = longestWait();
     return judged.stream()
-        .filter(one -> one.inWork() > 0 && one.waiting() == null)
-        .filter(one -> waitIn(one).map(Wait::time).equals(Optional.of(longest)))
+        .filter(partition -> partition.inWork() > 0 && partition.waiting() == null)
+        .filter(partition -> waitIn(partition).map(Wait::time).equals(Optional.of(longest)))
         .map(FailedRecord::nextIn)
         .findFirst();
   }
@@ -238,7 +240,10 @@ final class VersionProof {
    */
   private static boolean isRestoring(WorkerReport report) {
     return report.partitions().stream()
-        .anyMatch(one -> one.waiting() != null && one.waiting().cause() == WaitCause.STATE_RESTORE);
+        .anyMatch(
+            partition ->
+                partition.waiting() != null
+                    && partition.waiting().cause() == WaitCause.STATE_RESTORE);
   }
 
   /**
@@ -284,9 +289,10 @@ final class VersionProof {
    */
   private List<PartitionReport> toleratedFailures(
       List<PartitionReport> busy, TrialCriteria criteria) {
-    var blocked = busy.stream().filter(one -> RolloutState.recordId(one).isPresent()).toList();
+    var blocked =
+        busy.stream().filter(partition -> RolloutState.recordId(partition).isPresent()).toList();
     var failed = new HashSet<>(failedRecords);
-    blocked.forEach(one -> failed.add(RolloutState.recordId(one).orElseThrow()));
+    blocked.forEach(partition -> failed.add(RolloutState.recordId(partition).orElseThrow()));
     var isTolerated =
         criteria.tolerance().allows(failed.size(), goodRecords)
             || criteria.isAlone() && criteria.tolerance().allows(blocked.size(), goodInAttempt);
@@ -309,20 +315,20 @@ final class VersionProof {
   private boolean hasLostLongWait(WorkerReport report, Duration now) {
     var lost = new HashMap<>(waits);
     report.partitions().stream()
-        .filter(one -> hasRecords(one) || waitIn(one).isEmpty())
-        .forEach(one -> lost.remove(partitionOf(one)));
+        .filter(partition -> hasRecords(partition) || waitIn(partition).isEmpty())
+        .forEach(partition -> lost.remove(partitionOf(partition)));
     return lost.values().stream()
-        .anyMatch(wait -> now.minus(wait.since()).compareTo(MAX_TROUBLE) >= 0);
+        .anyMatch(wait -> now.minus(wait.since()).compareTo(MAX_FAILURE_TIME) >= 0);
   }
 
   private void countWaits(List<PartitionReport> busy, Duration elapsed, Duration now) {
     var current = new HashMap<Partition, Wait>();
-    for (var one : busy) {
+    for (var partition : busy) {
       current.put(
-          partitionOf(one),
-          waitIn(one)
+          partitionOf(partition),
+          waitIn(partition)
               .map(wait -> new Wait(wait.committed(), wait.since(), wait.time().plus(elapsed)))
-              .orElseGet(() -> new Wait(one.committed(), now, Duration.ZERO)));
+              .orElseGet(() -> new Wait(partition.committed(), now, Duration.ZERO)));
     }
     waits.clear();
     waits.putAll(current);
