@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A canary's failed records add up across its retrials, which must not strand a good version. */
 class FailureCountTest {
 
-  private static final int SEEDS = Integer.getInteger("seeds", 2);
+  private static final int SEEDS = 2;
   private static final int THREE_HOURS = 3 * 3600;
 
   @ParameterizedTest

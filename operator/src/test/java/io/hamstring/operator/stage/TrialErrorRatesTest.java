@@ -30,10 +30,10 @@ class TrialErrorRatesTest {
     "6, 150, 50, 2",
     "6, 50, 50, 10",
     "1, 0, 20, 0",
-    "1, 1500, 5, 100",
-    "1, 150, 20, 100",
-    "1, 150, 50, 100",
-    "1, 50, 50, 100"
+    "1, 1500, 5, 10",
+    "1, 150, 20, 10",
+    "1, 150, 50, 2",
+    "1, 50, 50, 20"
   })
   void versionWithABugIsRarelyProven(int partitions, int oneBadIn, int throwsOn, int mostPercent) {
     long proven =
