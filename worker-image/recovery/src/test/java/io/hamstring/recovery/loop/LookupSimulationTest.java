@@ -1,0 +1,40 @@
+package io.hamstring.recovery.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hamstring.recovery.simulation.RebalanceProtocol;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the {@link StageSimulation}, with all its faults and rules, for a stage with a lookup table.
+ */
+class LookupSimulationTest {
+
+  static LongStream seeds() {
+    return LongStream.range(0, Long.getLong("hamstring.simulation.seeds", 8));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void eachRecordSeesTheRowsThatWereWrittenBeforeIt(long seed) {
+    run(seed, false);
+  }
+
+  @Test
+  void theSimulationNoticesThatTheLastStableOffsetIsNotEnough() {
+    assertThatThrownBy(() -> seeds().forEach(seed -> run(seed, true)))
+        .hasMessageContaining("misses a row");
+  }
+
+  private static void run(long seed, boolean hidesOpenTransactions) {
+    var protocols = RebalanceProtocol.values();
+    var table = new TableWrites(seed);
+    table.topic.hidesOpenTransactions = hidesOpenTransactions;
+    StageSimulation.run(protocols[(int) (seed / 4 % protocols.length)], seed, table);
+    assertThat(table.checkedRecords).isGreaterThan(300);
+  }
+}
