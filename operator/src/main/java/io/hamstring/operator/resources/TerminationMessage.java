@@ -3,6 +3,7 @@ package io.hamstring.operator.resources;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.operator.spec.Mappers;
 import java.util.Optional;
 
@@ -40,6 +41,15 @@ public final class TerminationMessage {
     return Optional.of(text.strip())
         .filter(problem -> !problem.isEmpty())
         .map(problem -> problem.substring(0, Math.min(MAX_PROBLEM_LENGTH, problem.length())));
+  }
+
+  /** The remedy if the problem is a class or library that the worker cannot load, or else empty. */
+  public static Optional<String> classPathRemedy(String problem) {
+    return switch (ReportClassifier.startFailure(problem)) {
+      case MISSING_LIBRARY -> Optional.of("add the stage's libraries to the worker's image");
+      case MISSING_CLASS -> Optional.of("correct the name, or add the class to the worker's image");
+      case INVALID_SETTING -> Optional.empty();
+    };
   }
 
   private static JsonNode json(String message) {

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.operator.spec.ReservedPodNames;
 import io.hamstring.operator.spec.WorkerPodOverrides;
 import io.hamstring.operator.telemetry.ContainerEnd;
@@ -330,13 +329,9 @@ final class WorkerPodReader {
   }
 
   private static Cause withRemedy(String reason, String invalidSetting) {
-    return switch (ReportClassifier.startFailure(invalidSetting)) {
-      case MISSING_LIBRARY ->
-          new Cause(reason + "; add the stage's libraries to the worker's image");
-      case MISSING_CLASS ->
-          new Cause(reason + "; correct the name, or add the class to the worker's image");
-      case INVALID_SETTING -> new Cause(reason, "correct the spec");
-    };
+    return TerminationMessage.classPathRemedy(invalidSetting)
+        .map(remedy -> new Cause(reason + "; " + remedy))
+        .orElseGet(() -> new Cause(reason, "correct the spec"));
   }
 
   private static Optional<String> unscheduled(Pod pod) {

@@ -106,6 +106,22 @@ public final class PostgresServer extends DatabaseServer {
     return run(sql, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-d", database);
   }
 
+  /** Writes the rows of a query to a file, one per line, without holding them in memory. */
+  public void export(String database, String sql, Path file) throws IOException {
+    var arguments =
+        List.of("-XAtq", "-v", "ON_ERROR_STOP=1", "-v", "FETCH_COUNT=1000", "-d", database);
+    var running =
+        command("psql", arguments)
+            .redirectErrorStream(false)
+            .redirectInput(write("input", sql).toFile())
+            .redirectOutput(file.toFile())
+            .start();
+    var errors = new String(running.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (running.onExit().join().exitValue() != 0) {
+      throw new IOException("cannot write " + file + ": " + errors.strip());
+    }
+  }
+
   /** Returns the statements that bring the database back to its present content. */
   public String backUp(String database) {
     return run("", "pg_dump", "--clean", "--if-exists", "-d", database);

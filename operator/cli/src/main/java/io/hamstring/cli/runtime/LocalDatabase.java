@@ -8,6 +8,8 @@ import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.StageType;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
 final class LocalDatabase implements AutoCloseable {
 
   static final String SECRET = "local-postgres";
+
+  /** The directory for the saved tables, inside the directory of {@code --output}. */
+  static final String FOLDER = "tables";
 
   private static final String DATABASE = "postgres";
   private static final String PASSWORD_KEY = "password";
@@ -77,30 +82,46 @@ final class LocalDatabase implements AutoCloseable {
             });
   }
 
-  /** The size and the first rows of each table, except those of the stages' offsets. */
+  /** The size and the first rows of each table. */
   List<String> tables() {
-    var names =
-        server.query(
-            DATABASE,
-            """
-            SELECT oid::regclass FROM pg_class
-            WHERE relkind IN ('r', 'p') AND NOT relispartition
-              AND relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema')
-              AND oid NOT IN (SELECT attrelid FROM pg_attribute WHERE attname = 'partition_number')
-            ORDER BY relname""");
     var lines = new ArrayList<String>();
-    for (var table : names.lines().toList()) {
+    for (var table : tableNames()) {
       var count = server.query(DATABASE, "SELECT count(*) FROM " + table);
       lines.add("table %s, rows: %s".formatted(table, count));
       server
-          .query(
-              DATABASE,
-              "SELECT to_json(t.*)::text FROM %s t ORDER BY 1 LIMIT %s"
-                  .formatted(table, SHOWN_ROWS))
+          .query(DATABASE, rowsOf(table) + " LIMIT " + SHOWN_ROWS)
           .lines()
           .forEach(row -> lines.add("  " + row));
     }
     return lines.stream().map(PrintableText::of).toList();
+  }
+
+  /** Writes each table to a file in the {@link #FOLDER} directory of the run's output. */
+  void saveTables(Path output) throws IOException {
+    var folder = Files.createDirectories(output.resolve(FOLDER));
+    for (var table : tableNames()) {
+      var name = URLEncoder.encode(table.replace("\"", ""), StandardCharsets.UTF_8);
+      server.export(DATABASE, rowsOf(table), folder.resolve(name + ".jsonl"));
+    }
+  }
+
+  /** The names as SQL identifiers, without the tables in which the stages store their offsets. */
+  private List<String> tableNames() {
+    var query =
+        """
+        SELECT oid::regclass FROM pg_class
+        WHERE relkind IN ('r', 'p') AND NOT relispartition
+          AND relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema')
+          AND 3 > (SELECT count(*) FROM pg_attribute
+            WHERE attrelid = pg_class.oid AND attname IN ('group_id', 'topic_id', 'partition_number'))
+        ORDER BY relname""";
+    return server.query(DATABASE, query).lines().toList();
+  }
+
+  /** Selects one line of JSON per row, sorted. A {@code json} column can contain line breaks. */
+  private static String rowsOf(String table) {
+    return "SELECT translate(to_json(t.*)::text, E'\\r\\n', '  ') FROM %s t ORDER BY 1"
+        .formatted(table);
   }
 
   @Override

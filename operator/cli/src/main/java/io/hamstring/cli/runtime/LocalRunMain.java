@@ -348,6 +348,9 @@ public final class LocalRunMain implements Callable<Integer> {
                   run.workerKiller().completed()),
               sink);
       cluster.database().ifPresent(local -> local.tables().forEach(out::println));
+      if (options.output != null && cluster.database().isPresent()) {
+        cluster.database().get().saveTables(options.output);
+      }
       write(report, cluster.folder(), run);
       return report;
     }

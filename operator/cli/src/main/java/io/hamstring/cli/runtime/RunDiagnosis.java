@@ -8,6 +8,7 @@ import io.hamstring.cli.watch.ReplayProgress;
 import io.hamstring.cli.watch.WorkerWaits;
 import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.operator.symptom.ProblemReason;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
 
 /** Finds out whether a run can still succeed, and what it waits for. Not thread-safe. */
 final class RunDiagnosis {
-
-  /** Longer than a short outage of a service and the next attempt at a blocked record. */
-  private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(75);
 
   /** A new pod can lack its ConfigMap for a moment. */
   private static final Duration CONTAINER_TIMEOUT = Duration.ofSeconds(4);
@@ -50,10 +48,10 @@ final class RunDiagnosis {
                         .compareTo(CONTAINER_TIMEOUT)
                     >= 0)
         .findFirst()
-        .or(() -> condition(one -> FAILED_START.contains(one.type + "=" + one.status)))
-        .or(() -> condition(one -> one.status.equals("True") && isTableUnusable(one.reason)))
-        .or(() -> workers.crashLoops().stream().findFirst())
-        .or(this::permanentWait);
+        .or(() -> condition(found -> FAILED_START.contains(found.type + "=" + found.status)))
+        .or(() -> workers.crashLoops().stream().findFirst().map(LocalRemedies::in))
+        // A pending replay request can be the remedy for a blocked partition.
+        .or(() -> ofProcessing(replays.haveEnded() ? time : Duration.ZERO));
   }
 
   /** Why the input will not be processed, after this time without progress. */
@@ -62,22 +60,14 @@ final class RunDiagnosis {
         .or(
             () ->
                 condition(
-                    one -> one.status.equals("True") && staysBlocked(one.type, one.reason, idle)));
+                    found -> found.status.equals("True") && staysBlocked(found.reason, idle)));
   }
 
-  private static boolean isTableUnusable(String reason) {
-    return "LookupTableMissing".equals(reason) || "LookupTableTooLarge".equals(reason);
-  }
-
-  /** Whether waiting is useless while a condition with this type and reason is true. */
-  static boolean staysBlocked(String type, String reason, Duration idle) {
-    return switch (type) {
-      case "ProcessorUnavailable" -> "StageCannotRun".equals(reason) || isTableUnusable(reason);
-      case "PoisonRecords" ->
-          "PartitionBlocked".equals(reason) && idle.compareTo(BLOCKED_TIMEOUT) > 0;
-      case "NotAuthorized" -> idle.compareTo(BLOCKED_TIMEOUT) > 0;
-      default -> false;
-    };
+  /** Whether waiting is useless while a condition with this reason is true. */
+  static boolean staysBlocked(String reason, Duration idle) {
+    return Stream.of(ProblemReason.values())
+        .filter(known -> known.id().equals(reason))
+        .anyMatch(known -> Permanence.of(known).endsRunAfter(idle));
   }
 
   /** What the operator and the workers report, each in a line of its own. */

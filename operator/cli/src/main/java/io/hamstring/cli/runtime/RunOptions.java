@@ -198,17 +198,23 @@ public final class RunOptions {
     if (Files.isRegularFile(output) || !Files.isWritable(Files.createDirectories(output))) {
       throw usage("--output must be a writable directory: " + output);
     }
-    for (var input : inputs) {
-      var folder = input.path().toRealPath().getParent();
-      if (isSame(output, folder) || isSame(output.resolve(StateFiles.FOLDER), folder)) {
-        throw usage(
-            "--output could overwrite the input file; specify a directory other than " + output);
+    var subdirectories =
+        postgres == null
+            ? List.of(StateFiles.FOLDER)
+            : List.of(StateFiles.FOLDER, LocalDatabase.FOLDER);
+    for (var name : subdirectories) {
+      for (var input : inputs) {
+        var folder = input.path().toRealPath().getParent();
+        if (isSame(output, folder) || isSame(output.resolve(name), folder)) {
+          throw usage(
+              "--output could overwrite the input file; specify a directory other than " + output);
+        }
       }
-    }
-    if (Files.isRegularFile(output.resolve(StateFiles.FOLDER))) {
-      throw usage(
-          "--output requires a 'state' subdirectory, but %s contains a file with that name"
-              .formatted(output));
+      if (Files.isRegularFile(output.resolve(name))) {
+        throw usage(
+            "--output requires a '%s' subdirectory, but %s contains a file with that name"
+                .formatted(name, output));
+      }
     }
   }
 

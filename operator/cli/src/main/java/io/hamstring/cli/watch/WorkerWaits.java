@@ -11,6 +11,7 @@ import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.ReportClassifier;
 import io.hamstring.contract.report.WaitCause;
+import io.hamstring.operator.resources.TerminationMessage;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.io.IOException;
 import java.net.Proxy;
@@ -65,13 +66,25 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
                     .map(
                         one ->
                             ("stage %s cannot start: container %s keeps terminating with exit"
-                                    + " code %d")
+                                    + " code %d%s")
                                 .formatted(
                                     stageOf(pod),
                                     one.getName(),
-                                    one.getLastState().getTerminated().getExitCode())))
+                                    one.getLastState().getTerminated().getExitCode(),
+                                    causeOf(one.getLastState().getTerminated().getMessage()))))
+        .map(PrintableText::of)
         .distinct()
         .toList();
+  }
+
+  private static String causeOf(String terminationMessage) {
+    return TerminationMessage.problemIn(terminationMessage)
+        .map(
+            problem ->
+                ": "
+                    + problem
+                    + TerminationMessage.classPathRemedy(problem).map("; "::concat).orElse(""))
+        .orElse("");
   }
 
   /**

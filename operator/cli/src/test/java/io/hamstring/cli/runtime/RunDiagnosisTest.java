@@ -10,16 +10,19 @@ class RunDiagnosisTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ProcessorUnavailable, StageCannotRun, 0, true",
-    "ProcessorUnavailable, NoRecordSucceeds, 130, false",
-    "PoisonRecords, RecordsSkipped, 130, false",
-    "PoisonRecords, PartitionBlocked, 60, false",
-    "PoisonRecords, PartitionBlocked, 90, true",
-    "NotAuthorized, any, 90, true"
+    "StageCannotRun, 0, true",
+    "NoRecordSucceeds, 130, false",
+    "RecordsSkipped, 130, false",
+    "PartitionBlocked, 60, false",
+    "PartitionBlocked, 90, true",
+    "WorkersNotAuthorized, 90, true",
+    "DatabaseMisconfigured, 60, false",
+    "DatabaseMisconfigured, 90, true",
+    "DatabaseUnreachable, 200, false",
+    "ChangelogNotCompacted, 200, false",
+    "WorkersReady, 200, false"
   })
-  void aRunOutlastsAnOutageButEndsOnAMissingClass(
-      String type, String reason, int idleSeconds, boolean ends) {
-    assertThat(RunDiagnosis.staysBlocked(type, reason, Duration.ofSeconds(idleSeconds)))
-        .isEqualTo(ends);
+  void aRunOutlastsAnOutageButEndsOnAMissingClass(String reason, int idleSeconds, boolean ends) {
+    assertThat(RunDiagnosis.staysBlocked(reason, Duration.ofSeconds(idleSeconds))).isEqualTo(ends);
   }
 }
