@@ -38,7 +38,7 @@ public final class PostgresServer extends DatabaseServer {
   private final Path folder;
 
   /**
-   * Does not start the server yet.
+   * Prepares the server without starting it.
    *
    * @param password password of the user {@link #USER}
    */
@@ -48,11 +48,14 @@ public final class PostgresServer extends DatabaseServer {
     settings.put("listen_addresses", HOST);
     settings.put("port", Integer.toString(port));
     settings.put("unix_socket_directories", "");
-    // Unlike shared memory, these files go with the folder after a kill.
+    // Use files, which unlike shared memory are deleted with the directory even after a kill.
     settings.put("dynamic_shared_memory_type", "mmap");
   }
 
-  /** The folder with the programs of Debian's newest release, or else the first in PATH. */
+  /**
+   * The directory with PostgreSQL's binaries: Debian's newest installed release, or else the first
+   * match in PATH.
+   */
   public static Optional<Path> programs() {
     return programs(RELEASES, PATH);
   }
@@ -63,7 +66,7 @@ public final class PostgresServer extends DatabaseServer {
             .flatMap(Stream::of)
             .map(release -> release.toPath().resolve("bin"))
             .sorted(Comparator.reverseOrder());
-    // A package of the client alone can have initdb too.
+    // Require both programs, because a client-only package can contain initdb too.
     return Stream.concat(releases, Stream.of(path.split(File.pathSeparator)).map(Path::of))
         .filter(programs -> Files.isExecutable(programs.resolve("initdb")))
         .filter(programs -> Files.isExecutable(programs.resolve("postgres")))
@@ -235,7 +238,7 @@ public final class PostgresServer extends DatabaseServer {
     words.add(programs.resolve(program).toString());
     words.addAll(arguments);
     var command = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
-    // The user's own variables must not lead to another server.
+    // Clear the environment, so that the user's PG* variables cannot point to another server.
     var environment = command.environment();
     environment.clear();
     environment.put("PGDATA", data().toString());

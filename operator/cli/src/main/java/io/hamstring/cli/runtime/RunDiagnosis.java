@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 /** Finds out whether a run can still succeed, and what it waits for. Not thread-safe. */
 final class RunDiagnosis {
 
-  /** A new pod can lack its ConfigMap for a moment. */
+  /**
+   * How long a container problem must persist to fail the start, because a new pod can briefly lack
+   * its ConfigMap.
+   */
   private static final Duration CONTAINER_TIMEOUT = Duration.ofSeconds(4);
 
   private static final Set<String> FAILED_START =
@@ -39,7 +42,7 @@ final class RunDiagnosis {
     workers = new WorkerWaits(pipeline.client(), pipeline.namespace());
   }
 
-  /** Why the workers will not become ready, at this time since the start of the run. */
+  /** Why the workers will never become ready, if known, given the time since the run started. */
   Optional<String> ofStart(Duration time) {
     return workers.containers().stream()
         .filter(
@@ -54,7 +57,7 @@ final class RunDiagnosis {
         .or(() -> ofProcessing(replays.haveEnded() ? time : Duration.ZERO));
   }
 
-  /** Why the input will not be processed, after this time without progress. */
+  /** Why the input will never be processed, if known, given the time without progress. */
   Optional<String> ofProcessing(Duration idle) {
     return permanentWait()
         .or(

@@ -22,7 +22,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Says what the workers of a local run wait for and warn of, earlier than the operator does. */
+/**
+ * Reads from the pods of a local run what their workers are waiting for and warn about, before the
+ * operator reports it.
+ */
 public record WorkerWaits(KubernetesClient client, String namespace) {
 
   private static final Set<String> CANNOT_START =
@@ -52,7 +55,7 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .toList();
   }
 
-  /** A line for each container that keeps ending. */
+  /** A line for each container that keeps terminating. */
   public List<String> crashLoops() {
     return pods()
         .flatMap(
@@ -160,7 +163,10 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .toList();
   }
 
-  /** A line for each warning of a stage. The status of a short run may not have them yet. */
+  /**
+   * A line for each warning of a stage. In a short run, the pipeline status may not contain them
+   * yet.
+   */
   public List<String> warnings() {
     return pods()
         .flatMap(
@@ -204,7 +210,7 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
             detail.isEmpty() ? "" : ": " + detail);
   }
 
-  /** A missing node if the worker does not answer. */
+  /** Fetches a worker's {@code /report}; a missing node if the worker does not respond. */
   private static JsonNode reportOf(Pod pod) {
     var address = pod.getStatus().getPodIP();
     var port =
