@@ -102,6 +102,6 @@ final class RunDiagnosis {
     return pipeline.conditions().stream()
         .filter(selected)
         .findFirst()
-        .map(one -> one.type + ": " + LocalRemedies.in(one.message));
+        .map(found -> found.type + ": " + LocalRemedies.in(found.message));
   }
 }

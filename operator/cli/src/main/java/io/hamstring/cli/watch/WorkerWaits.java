@@ -41,15 +41,20 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .flatMap(
             pod ->
                 containersOf(pod)
-                    .filter(one -> one.getState() != null && one.getState().getWaiting() != null)
-                    .filter(one -> CANNOT_START.contains(one.getState().getWaiting().getReason()))
+                    .filter(
+                        container ->
+                            container.getState() != null
+                                && container.getState().getWaiting() != null)
+                    .filter(
+                        container ->
+                            CANNOT_START.contains(container.getState().getWaiting().getReason()))
                     .map(
-                        one ->
+                        container ->
                             "stage %s: container %s cannot start: %s"
                                 .formatted(
                                     stageOf(pod),
-                                    one.getName(),
-                                    one.getState().getWaiting().getMessage())))
+                                    container.getName(),
+                                    container.getState().getWaiting().getMessage())))
         .map(PrintableText::of)
         .distinct()
         .toList();
@@ -62,19 +67,20 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
             pod ->
                 containersOf(pod)
                     .filter(
-                        one ->
-                            one.getRestartCount() >= MAX_FAILED_STARTS
-                                && one.getState().getWaiting() != null
-                                && one.getLastState().getTerminated() != null)
+                        container ->
+                            container.getRestartCount() >= MAX_FAILED_STARTS
+                                && container.getState().getWaiting() != null
+                                && container.getLastState().getTerminated() != null)
                     .map(
-                        one ->
+                        container ->
                             ("stage %s cannot start: container %s keeps terminating with exit"
                                     + " code %d%s")
                                 .formatted(
                                     stageOf(pod),
-                                    one.getName(),
-                                    one.getLastState().getTerminated().getExitCode(),
-                                    causeOf(one.getLastState().getTerminated().getMessage()))))
+                                    container.getName(),
+                                    container.getLastState().getTerminated().getExitCode(),
+                                    causeOf(
+                                        container.getLastState().getTerminated().getMessage()))))
         .map(PrintableText::of)
         .distinct()
         .toList();
@@ -108,10 +114,10 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
   private static Stream<String> permanentWaits(JsonNode report, Supplier<ProcessorKind> processor) {
     var waits =
         Stream.of(
-                report.path("partitions").valueStream().map(one -> one.path("waiting")),
+                report.path("partitions").valueStream().map(partition -> partition.path("waiting")),
                 report.at("/diagnostics/problems").valueStream(),
                 Stream.of(report.path("recovery")))
-            .flatMap(some -> some)
+            .flatMap(source -> source)
             .filter(JsonNode::isObject)
             .toList();
     if (waits.isEmpty()) {
@@ -157,7 +163,9 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
                     .valueStream()
                     .limit(MAX_LINES_PER_POD)
                     .map(
-                        one -> "stage %s: %s".formatted(stageOf(pod), one.path("detail").asText())))
+                        problem ->
+                            "stage %s: %s"
+                                .formatted(stageOf(pod), problem.path("detail").asText())))
         .map(PrintableText::of)
         .distinct()
         .toList();
@@ -191,7 +199,10 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
                         .formatted(table.path("name").asText()));
     return Stream.concat(
         Stream.concat(
-                diagnostics.at("/state/warnings").valueStream().map(one -> one.path("detail")),
+                diagnostics
+                    .at("/state/warnings")
+                    .valueStream()
+                    .map(warning -> warning.path("detail")),
                 diagnostics.path("warnings").valueStream())
             .map(JsonNode::asText),
         emptyTables);
