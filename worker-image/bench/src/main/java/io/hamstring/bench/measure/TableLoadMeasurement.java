@@ -10,7 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Measures how long a candidate takes to start with a lookup table, and how much heap it keeps. */
-public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input) {
+public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input, long heapBefore) {
+
+  /** Measures the heap once, because a stopped candidate's table can stay reachable for a while. */
+  public TableLoadMeasurement(BenchBroker broker, Path folder, Input input) {
+    this(broker, folder, input, liveHeap());
+  }
 
   private static final int ORDERS = 60;
 
@@ -27,7 +32,6 @@ public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input)
     var topic = broker.newTopic("input", Input.PARTITIONS);
     broker.write(ORDERS, number -> input.record(topic, number));
     var run = CandidateRun.prepare(broker, candidate, topic, folder);
-    long heapBefore = liveHeap();
     long began = System.nanoTime();
     Load result;
     var running = run.start();
