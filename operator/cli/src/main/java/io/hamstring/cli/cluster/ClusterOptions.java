@@ -180,9 +180,7 @@ public final class ClusterOptions {
                                   + " and you need the permission to impersonate it")
                               ::formatted)
                       .orElse(""));
-      case HttpURLConnection.HTTP_PROXY_AUTH ->
-          "%s requires a valid login; add or correct USER:PASSWORD@ before its host"
-              .formatted(connection.proxy().map(ProxyRoute::toString).orElse("a proxy"));
+      case HttpURLConnection.HTTP_PROXY_AUTH -> connection.explainProxyLogin();
       case HttpURLConnection.HTTP_NOT_FOUND ->
           "the HamstringPipeline CRD is not installed in this cluster; install the operator, or"
               + " choose another cluster with --context";

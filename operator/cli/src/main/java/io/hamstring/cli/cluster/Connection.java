@@ -33,10 +33,20 @@ record Connection(
         });
   }
 
+  /** Explains a proxy's status 407. */
+  String explainProxyLogin() {
+    return "%s requires a valid login; add or correct USER:PASSWORD@ before its host"
+        .formatted(proxy.map(ProxyRoute::toString).orElse("a proxy"));
+  }
+
   /** Explains the cause and remedy for a request that received no response. */
   String explainNoResponse(Throwable failure) {
     var cause =
         Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "no connection");
+    // The JDK returns a 407 response to CONNECT without a body, on which the client library fails.
+    if (proxy.isPresent() && cause.contains("AsyncBody.done()")) {
+      return explainProxyLogin();
+    }
     var route = proxy.map(" through %s"::formatted).orElse("");
     String remedy;
     if (Throwables.getCausalChain(failure).stream().noneMatch(SSLException.class::isInstance)) {

@@ -278,6 +278,15 @@ class KubeconfigTest {
     assertThat(api.takeRequests()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "ada:wrong@"})
+  void aProxyThatRequiresALoginSaysSo(String login) throws Exception {
+    proxy.respondWith(407);
+    var file = kubeconfig(TRUSTING + ", proxy-url: 'http://" + login + "@PROXY'", "token: t");
+
+    assertThat(status(file)).contains("proxy-url requires a valid login", "USER:PASSWORD@");
+  }
+
   @Test
   void aProxyThatFailsIsNamedWithoutItsPassword() throws Exception {
     var file = kubeconfig(TRUSTING + ", proxy-url: 'http://ada:hunter2@@PROXY'", "token: t");
