@@ -1,7 +1,6 @@
 package io.hamstring.contract;
 
 import java.util.stream.Stream;
-import javax.security.auth.login.LoginException;
 
 /**
  * The message texts with which workers and the operator describe a failed OAuth login. The
@@ -19,7 +18,7 @@ public final class TokenFailures {
 
   /** Whether Kafka's OAuth login threw this exception. Its message does not say so. */
   public static boolean isFromTokenLogin(Throwable failure) {
-    return failure instanceof LoginException
+    return failure.getClass().getName().equals("javax.security.auth.login.LoginException")
         && Stream.of(failure.getStackTrace())
             .anyMatch(frame -> frame.getClassName().endsWith(".OAuthBearerLoginModule"));
   }

@@ -17,11 +17,14 @@ public final class UrlPasswords {
   /**
    * The text between the scheme and the last {@code @}. Users rarely escape a password, so after a
    * colon any character can follow, unless that colon precedes a port. A URL in double quotes
-   * extends to the closing quote. Without a scheme, only a quoted value counts. The repetitions are bounded to keep the search linear.
+   * extends to the closing quote. Without a scheme, only a quoted value counts. The repetitions are
+   * bounded to keep the search linear.
    */
   private static final Pattern LOGIN =
       Pattern.compile(
-          ("(?<=://)(?<=\"\\w{1,16}://)" + USER + "(?:[^\"\\\\\\n]|\\\\.){0,128}(?=@[^@\"]{0,2048}+\")")
+          ("(?<=://)(?<=\"\\w{1,16}://)"
+                  + USER
+                  + "(?:[^\"\\\\\\n]|\\\\.){0,128}(?=@[^@\"]{0,2048}+\")")
               + ("|(?<=://)" + USER + "(?:[^\\s]{0,2048}|[^\"'\\n;]{0,64})(?=@)")
               + "|(?<=://)[^\\s/:?#\"]{1,2048}(?=@)"
               + "|(?<=[\"'])[^\\s/:\"']{1,256}+:(?!//)[^\\s\"']{1,256}(?=@(?!sha256:))");
