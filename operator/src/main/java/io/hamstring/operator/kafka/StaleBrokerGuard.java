@@ -69,6 +69,11 @@ public final class StaleBrokerGuard {
     return routing.takeSlowestResponse();
   }
 
+  /** See {@link BrokerRouting#responses}. */
+  public long responses() {
+    return routing.responses();
+  }
+
   /** Lets the client try all brokers again, because an excluded one may be the only one left. */
   public void onUnreachable() {
     routing.excluded().clear();

@@ -49,6 +49,11 @@ final class ClusterPoller {
    */
   static final int MAX_UNCHANGED_IN_EXTRA_POLL = 10;
 
+  private static final ClusterConnectivity SILENT =
+      new ClusterConnectivity(
+          ClusterConnectivity.State.UNREACHABLE,
+          "no broker has responded for " + SilenceWatch.MAX_SILENCE.toSeconds() + " s");
+
   /** The dependencies shared by all pollers. */
   record Context(
       TelemetryStore store,
@@ -249,16 +254,23 @@ final class ClusterPoller {
             changelogs,
             changelogSettings);
     poll.connectivity = connectivity;
+    if (!connectivity.isReachable()) {
+      return CompletableFuture.completedFuture(poll);
+    }
     long start = System.nanoTime();
-    return connectivity.isReachable()
-        ? poll.run(polled, context.claims(), context.threads(), context.clock().instant())
-            .thenRun(
-                () ->
-                    client.pollEnded(
-                        Duration.ofNanos(System.nanoTime() - start),
-                        poll.connectivity.isReachable()))
-            .thenApply(done -> poll)
-        : CompletableFuture.completedFuture(poll);
+    var running = poll.run(polled, context.claims(), context.threads(), context.clock().instant());
+    var watch = client.watchPoll();
+    return running
+        .whenComplete(
+            (done, bug) -> {
+              if (watch.end()) {
+                client.staleGuard().onUnreachable();
+                poll.connectivity = SILENT;
+              }
+              client.pollEnded(
+                  Duration.ofNanos(System.nanoTime() - start), poll.connectivity.isReachable());
+            })
+        .thenApply(done -> poll);
   }
 
   private void announce(

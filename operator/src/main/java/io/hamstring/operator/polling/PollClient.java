@@ -9,11 +9,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 
 /** The Kafka client for the polls with one set of credentials. Thread-safe. */
-final class PollClient {
+final class PollClient implements SilenceWatch.Client {
 
   private final KafkaCluster cluster;
   private final Executor threads;
@@ -61,11 +62,39 @@ final class PollClient {
     return timeout.get();
   }
 
+  /** Watches the poll that starts now, unless its timeouts are short enough to notice an outage. */
+  SilenceWatch watchPoll() {
+    var afterInterval =
+        CompletableFuture.delayedExecutor(
+            SilenceWatch.INTERVAL.toMillis(), TimeUnit.MILLISECONDS, threads);
+    var watch = new SilenceWatch(this, afterInterval);
+    if (timeout().compareTo(KafkaCluster.CALL_TIMEOUT) > 0) {
+      watch.start();
+    }
+    return watch;
+  }
+
+  @Override
+  public long responses() {
+    return staleGuard.responses();
+  }
+
+  @Override
+  public void probe() {
+    admin().describeCluster();
+  }
+
+  /** Closes the admin client. The next poll gets a new one. */
+  @Override
+  public synchronized void abandon() {
+    closeAdmin();
+    admin = null;
+  }
+
   /** A client's timeouts are fixed, so the next poll gets a new client if they have to change. */
   synchronized void pollEnded(Duration duration, boolean isReachable) {
     if (timeout.pollEnded(duration, isReachable, staleGuard.takeSlowestResponse())) {
-      closeAdmin();
-      admin = null;
+      abandon();
     }
   }
 

@@ -23,13 +23,15 @@ final class PollTimeout {
 
   private Duration timeout = KafkaCluster.CALL_TIMEOUT;
   private int quickPolls;
+  private boolean isNewClient = true;
 
   Duration get() {
     return timeout;
   }
 
   /**
-   * Takes the result of a poll, and returns whether the timeout has changed.
+   * Takes the result of a poll, and returns whether the next one needs a new client. That applies a
+   * changed timeout, or measures whether the brokers are still slow.
    *
    * @param slowestResponse the longest time that a broker is known to have needed for one response
    */
@@ -43,7 +45,14 @@ final class PollTimeout {
       timeout = Collections.min(List.of(needed, AdaptiveTimeout.MAX));
     } else if (!isReachable || quickPolls >= QUICK_POLLS) {
       timeout = KafkaCluster.CALL_TIMEOUT;
+    } else if (hasTimedOut && isNewClient && needed.compareTo(timeout.dividedBy(2)) < 0) {
+      // The poll has waited for something that more time does not bring, such as a missing leader.
+      timeout = Collections.max(List.of(needed, KafkaCluster.CALL_TIMEOUT));
     }
-    return !timeout.equals(before);
+    // Only new connections show the brokers' speed.
+    boolean mustMeasure =
+        hasTimedOut && !isNewClient && timeout.compareTo(KafkaCluster.CALL_TIMEOUT) > 0;
+    isNewClient = mustMeasure || !timeout.equals(before);
+    return isNewClient;
   }
 }

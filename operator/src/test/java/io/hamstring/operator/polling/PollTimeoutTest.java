@@ -32,6 +32,31 @@ class PollTimeoutTest {
   }
 
   @Test
+  void missingLeaderEndsTheLongTimeoutIfTheBrokersAreQuickAgain() {
+    timeout.pollEnded(ofSeconds(5), true, ofSeconds(3));
+    timeout.pollEnded(ofMillis(50), true, ofMillis(5));
+
+    assertThat(timeout.pollEnded(ofSeconds(36), true, Duration.ZERO)).isTrue();
+    assertThat(timeout.pollEnded(ofSeconds(36), true, ofMillis(5))).isTrue();
+
+    assertThat(timeout.get()).isEqualTo(ofSeconds(5));
+    assertThat(timeout.pollEnded(ofSeconds(5), true, ofMillis(5))).isFalse();
+    assertThat(timeout.pollEnded(ofSeconds(5), true, Duration.ZERO)).isFalse();
+  }
+
+  @Test
+  void brokersThatStaySlowKeepTheLongTimeout() {
+    timeout.pollEnded(ofSeconds(5), true, ofSeconds(3));
+
+    var isNewClient = true;
+    for (int poll = 0; poll < 4; poll++) {
+      isNewClient =
+          timeout.pollEnded(ofSeconds(40), true, isNewClient ? ofSeconds(3) : Duration.ZERO);
+      assertThat(timeout.get()).isEqualTo(ofSeconds(36));
+    }
+  }
+
+  @Test
   void outageEndsTheLongTimeout() {
     timeout.pollEnded(ofSeconds(5), true, ofSeconds(3));
 

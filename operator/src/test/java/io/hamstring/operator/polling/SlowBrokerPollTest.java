@@ -56,7 +56,7 @@ class SlowBrokerPollTest {
   }
 
   @Test
-  void pollReadsTheOffsetsAndTheGroup(@TempDir Path folder) throws Exception {
+  void pollReadsTheOffsetsAndTheGroupAndNoticesAnOutage(@TempDir Path folder) throws Exception {
     var threads = Executors.newCachedThreadPool();
     var slow = BrokerRelay.slowNetwork(Duration.ofSeconds(3));
     try (var broker = BrokerProcess.start(BrokerOptions.forTests(folder));
@@ -80,6 +80,13 @@ class SlowBrokerPollTest {
                     .containsExactly(
                         new PartitionOffsets(MaybeUnknownLong.of(-1), empty, empty, empty));
               });
+
+      broker.kill();
+
+      // A single request's timeout is 36 seconds by now.
+      await()
+          .atMost(Duration.ofSeconds(32))
+          .until(() -> !store.of(STAGE).orElseThrow().latest().cluster().isReachable());
     } finally {
       threads.shutdownNow();
     }

@@ -13,6 +13,7 @@ public final class BrokerRouting {
   private final Set<Integer> responders = ConcurrentHashMap.newKeySet();
   private final Set<Integer> excluded = ConcurrentHashMap.newKeySet();
   private final AtomicLong slowestResponseMillis = new AtomicLong();
+  private final AtomicLong responses = new AtomicLong();
   private volatile Node lookupBroker;
 
   /**
@@ -42,15 +43,21 @@ public final class BrokerRouting {
     return Duration.ofMillis(slowestResponseMillis.getAndSet(0));
   }
 
+  /** The number of responses so far, including those of bootstrap servers. */
+  public long responses() {
+    return responses.get();
+  }
+
   void onFirstResponse(long millis) {
     slowestResponseMillis.accumulateAndGet(millis, Math::max);
   }
 
   /**
-   * Records a response. Bootstrap connections, which have negative IDs, are ignored because they
-   * only supply the first broker list.
+   * Records a response. Bootstrap connections, which have negative IDs, are no responders because
+   * they only supply the first broker list.
    */
   void onResponse(String connectionId) {
+    responses.incrementAndGet();
     int id = Integer.parseInt(connectionId);
     if (id >= 0) {
       responders.add(id);
