@@ -7,12 +7,14 @@ import io.hamstring.contract.names.TopicNames;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
 import io.hamstring.stage.Destinations;
 import io.hamstring.stage.OutputRecord;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
@@ -114,24 +116,35 @@ final class RoutedTopics {
     config.put("retry.backoff.ms", 100);
     config.put("max.block.ms", CREATION_TIMEOUT_MILLIS);
     try (var producer = new KafkaProducer<byte[], byte[]>(config)) {
-      var failure = lookUp(producer, topic);
-      if (failure.filter(KafkaErrorClassifier::isTimeout).isPresent()) {
-        // Slow brokers have not responded yet, and the client's request continues.
-        long deadline =
-            System.nanoTime() + properties.worker().timeouts().transactionApi().toNanos();
-        while (failure.isPresent() && System.nanoTime() - deadline < 0) {
-          failure = lookUp(producer, topic);
-        }
-      }
-      return failure
-          .filter(
-              cause ->
-                  KafkaErrorClassifier.kind(KafkaOperation.SEND, cause)
-                      == FailureKind.TOPIC_MISSING)
-          .isPresent();
+      return isMissing(
+          () -> lookUp(producer, topic), properties.worker().timeouts().transactionApi());
     } catch (KafkaException noClient) {
       return false;
     }
+  }
+
+  /**
+   * @param lookUp returns why the topic's partitions are unknown, or nothing if they are known
+   * @param extraTime for slow brokers, which have not responded during the first lookup
+   */
+  static boolean isMissing(Supplier<Optional<KafkaException>> lookUp, Duration extraTime) {
+    var failure = lookUp.get();
+    if (failure.filter(KafkaErrorClassifier::isTimeout).isPresent()) {
+      long deadline = System.nanoTime() + extraTime.toNanos();
+      while (failure.filter(RoutedTopics::mayPass).isPresent()
+          && System.nanoTime() - deadline < 0) {
+        failure = lookUp.get();
+      }
+    }
+    return failure.filter(RoutedTopics::isTopicMissing).isPresent();
+  }
+
+  private static boolean mayPass(KafkaException failure) {
+    return KafkaErrorClassifier.isTimeout(failure) || isTopicMissing(failure);
+  }
+
+  private static boolean isTopicMissing(KafkaException failure) {
+    return KafkaErrorClassifier.kind(KafkaOperation.SEND, failure) == FailureKind.TOPIC_MISSING;
   }
 
   private static Optional<KafkaException> lookUp(KafkaProducer<?, ?> producer, String topic) {
