@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Compares the committed offsets in a snapshot with those of the coordinator that admitted this
@@ -37,7 +38,6 @@ final class OffsetConfirmation {
    */
   boolean request(
       ConsumerClient consumer, Collection<PartitionState> starting, OffsetSnapshot snapshot) {
-    responses.keySet().retainAll(starting);
     var unconfirmed = starting.stream().filter(state -> !isConfirmed(state, snapshot)).toList();
     if (unconfirmed.isEmpty()) {
       return true;
@@ -51,6 +51,11 @@ final class OffsetConfirmation {
               responses.put(state, only(policy.dependsOn(state.partition, snapshot), offsets)));
     }
     return response.isPresent();
+  }
+
+  /** Forgets the responses for all other partitions. */
+  void retain(Predicate<PartitionState> isKept) {
+    responses.keySet().removeIf(isKept.negate());
   }
 
   /** Forgets the responses, because they may be outdated. */

@@ -57,6 +57,12 @@ final class PartitionSeeker {
    */
   private final Map<PartitionState, Boolean> ignoredLeaders = new HashMap<>();
 
+  /**
+   * New partitions whose confirmed position the consumer is checking for a truncation. Parking
+   * restarts that check, so a slow leader that misses a read must not cause it.
+   */
+  private final Set<PartitionState> validating = new HashSet<>();
+
   private final Map<String, String> firstTopicIds = new HashMap<>();
 
   /**
@@ -91,6 +97,7 @@ final class PartitionSeeker {
     outOfRange.clear();
     suspectEnds.clear();
     foreignEpochs.clear();
+    validating.clear();
     ignoredLeaders.clear();
   }
 
@@ -137,14 +144,16 @@ final class PartitionSeeker {
     outOfRange.keySet().retainAll(partitions.all());
     suspectEnds.keySet().retainAll(partitions.all());
     foreignEpochs.retainAll(partitions.all());
+    validating.retainAll(partitions.all());
     var snapshot = response.snapshot();
+    validating.removeIf(state -> snapshot.unstable().contains(state.partition));
     var losses = new ArrayList<String>();
     for (var state : List.copyOf(partitions.all())) {
       if (!state.isNew()) {
         relocate(consumer, state, response)
             .flatMap(change -> report(state.partition, change))
             .ifPresent(losses::add);
-      } else if (!snapshot.isComplete(state.partition)) {
+      } else if (!snapshot.isComplete(state.partition) && !validating.contains(state)) {
         park(consumer, state);
         boolean isUnstable = snapshot.unstable().contains(state.partition);
         state.waitForOffset(
@@ -167,6 +176,7 @@ final class PartitionSeeker {
         partitions.all().stream()
             .filter(state -> state.isNew() && snapshot.isComplete(state.partition))
             .toList();
+    confirmation.retain(state -> starting.contains(state) || validating.contains(state));
     boolean hasResponse = confirmation.request(consumer, starting, snapshot);
     var losses = new ArrayList<String>();
     for (var state : starting) {
@@ -266,6 +276,7 @@ final class PartitionSeeker {
 
   private void start(
       ConsumerClient consumer, PartitionState state, StartDecision decision, long readableEnd) {
+    validating.remove(state);
     if (decision instanceof Reset reset) {
       consumer.seek(state.partition, Position.at(reset.change().to().offset()));
       state.startAt(reset.change().to(), reset.metadata());
@@ -274,9 +285,12 @@ final class PartitionSeeker {
         consumer.seek(state.partition, resume.position());
       }
       state.continueFrom(resume.position(), resume.metadata(), readableEnd);
-    } else if (decision instanceof Validate validate && state.isWaiting()) {
-      consumer.seek(state.partition, validate.position());
-      state.endWaitForOffset();
+    } else if (decision instanceof Validate validate) {
+      validating.add(state);
+      if (state.isWaiting()) {
+        consumer.seek(state.partition, validate.position());
+        state.endWaitForOffset();
+      }
     }
   }
 
@@ -338,7 +352,8 @@ final class PartitionSeeker {
    * Pauses a partition at a placeholder position, because the consumer fetches from no partition
    * until all of them have a position.
    */
-  private static void park(ConsumerClient consumer, PartitionState state) {
+  private void park(ConsumerClient consumer, PartitionState state) {
+    validating.remove(state);
     if (!state.isWaiting()) {
       consumer.seek(state.partition, Position.at(0));
       pause(consumer, state);

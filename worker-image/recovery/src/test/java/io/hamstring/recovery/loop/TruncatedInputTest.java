@@ -6,6 +6,8 @@ import io.hamstring.contract.report.WorkerReport.RecoveryReport;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.TransactionAdmin;
+import io.hamstring.recovery.simulation.ResponseTimes;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedKafka.CommitFault;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
@@ -40,6 +42,26 @@ class TruncatedInputTest extends StateScenario {
     restart();
     assertThat(process("old")).containsExactly("old=11");
     assertThat(reported()).isEmpty();
+  }
+
+  /** The leader misses most offset reads while the consumer asks it where the logs diverge. */
+  @ParameterizedTest
+  @CsvSource({"2, 0, 0", "2, 0, 3", "9, 3, 0", "9, 3, 3"})
+  void slowLeaderOnlyDelaysTheNextWorker(int newRecords, int lookBack, int coordinatorSeconds) {
+    processTenRecords(lookBack);
+    stop();
+    scenario.kafka.electUncleanLeader(FIRST, 4);
+    writeNew(newRecords);
+    var times = scenario.kafka.responseTimes;
+    times.set(Request.LEADER_OFFSETS, ResponseTimes.MAX);
+    times.set(Request.FETCH, ResponseTimes.MAX);
+    times.set(Request.MEMBER_OFFSETS, Duration.ofSeconds(coordinatorSeconds));
+
+    restart();
+    scenario.runFor(Duration.ofMinutes(2));
+
+    assertThat(newOutputs()).isEqualTo(counts(newRecords));
+    assertThat(reported()).containsExactly(EXACT);
   }
 
   @ParameterizedTest
