@@ -45,16 +45,23 @@ final class RunDiagnosis {
   /** Why the workers will never become ready, if known, given the time since the run started. */
   Optional<String> ofStart(Duration time) {
     return workers.containers().stream()
-        .filter(
-            problem ->
-                time.minus(firstSeen.computeIfAbsent(problem, first -> time))
-                        .compareTo(CONTAINER_TIMEOUT)
-                    >= 0)
+        .filter(problem -> ageOf(problem, time).compareTo(CONTAINER_TIMEOUT) >= 0)
         .findFirst()
         .or(() -> condition(found -> FAILED_START.contains(found.type + "=" + found.status)))
         .or(() -> workers.crashLoops().stream().findFirst().map(LocalRemedies::in))
-        // A pending replay request can be the remedy for a blocked partition.
-        .or(() -> ofProcessing(replays.haveEnded() ? time : Duration.ZERO));
+        .or(this::permanentWait)
+        .or(() -> condition(found -> found.status.equals("True") && blocksStart(found, time)));
+  }
+
+  private boolean blocksStart(PipelineCondition condition, Duration time) {
+    // A pending replay request can be the remedy for a blocked partition.
+    var blocked = replays.haveEnded() ? ageOf(condition.reason + " since " + condition.lastTransitionTime, time) : Duration.ZERO;
+    return staysBlocked(condition.reason, blocked);
+  }
+
+  /** The time since this run first saw the problem. */
+  private Duration ageOf(String problem, Duration time) {
+    return time.minus(firstSeen.computeIfAbsent(problem, first -> time));
   }
 
   /** Why the input will never be processed, if known, given the time without progress. */

@@ -80,7 +80,7 @@ class FirstMistakesRunTest {
         .hasSize(12)
         .isSorted()
         .contains("{\"customer\":\"zoë\",\"partition_number\":0,\"cents\":21}");
-    assertThat(tables.resolve("Notes%2F1.jsonl")).hasContent("{\"note\":[1, 2]}");
+    assertThat(tables.resolve("Notes%2F1.jsonl")).hasContent("{\"note\":[1, 2],\"at\":\"2026-01-01T00:00:00+00:00\"}");
   }
 
   private FinishedRun runSql(String statement) throws IOException {
@@ -89,7 +89,9 @@ class FirstMistakesRunTest {
             folder.resolve("schema.sql"),
             """
             CREATE TABLE orders (customer text, partition_number integer, cents bigint);
-            CREATE TABLE "Notes/1" AS SELECT E'[1,\\n2]'::json AS note;
+            CREATE TABLE "Notes/1" AS SELECT E'[1,\\n2]'::json AS note,
+              '2026-01-01 02:00+02'::timestamptz AS at;
+            ALTER DATABASE postgres SET TimeZone = 'Asia/Tokyo';
             """);
     return run(SQL_STAGE.formatted(statement), "--postgres=" + schema);
   }
