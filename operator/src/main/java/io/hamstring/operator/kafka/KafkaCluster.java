@@ -31,6 +31,9 @@ public record KafkaCluster(
   /** A first call to brokers that need three seconds for each of its six responses. */
   public static final Duration SLOW_FIRST_CALL = Duration.ofSeconds(20);
 
+  /** The upper limit of a timeout that grows with slow brokers: 15 responses of three seconds. */
+  public static final Duration MAX_CALL_TIMEOUT = Duration.ofSeconds(45);
+
   public KafkaCluster {
     clientConfig = Map.copyOf(clientConfig);
   }

@@ -1,6 +1,5 @@
 package io.hamstring.operator.kafka;
 
-import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import java.time.Duration;
 import java.util.Collection;
@@ -20,7 +19,8 @@ import org.apache.kafka.common.KafkaFuture;
 public record PartialResults<K, V>(Map<K, V> succeeded, Map<K, Exception> failed) {
 
   /** The client's own timeout ends each call. This limit applies only if the client is broken. */
-  private static final Duration MAX_WAIT = AdaptiveTimeout.MAX.plus(KafkaCluster.CALL_TIMEOUT);
+  private static final Duration MAX_WAIT =
+      KafkaCluster.MAX_CALL_TIMEOUT.plus(KafkaCluster.CALL_TIMEOUT);
 
   /** Waits until each result has arrived or timed out. */
   public static <K, V> PartialResults<K, V> awaitAll(Map<K, KafkaFuture<V>> asked) {

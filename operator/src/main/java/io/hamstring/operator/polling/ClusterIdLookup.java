@@ -1,6 +1,5 @@
 package io.hamstring.operator.polling;
 
-import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PartialResults;
@@ -13,6 +12,7 @@ import io.hamstring.operator.telemetry.ClusterIds;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,8 +67,7 @@ public final class ClusterIdLookup implements ClusterIds {
   private static final class Lookup {
 
     private final KafkaCluster cluster;
-    private final AdaptiveTimeout timeout =
-        new AdaptiveTimeout(KafkaCluster.CALL_TIMEOUT, KafkaCluster.SLOW_FIRST_CALL);
+    private volatile Duration timeout = KafkaCluster.CALL_TIMEOUT;
     private boolean isRunning;
     private long nextRequestAt = System.nanoTime();
     private String id;
@@ -95,7 +94,7 @@ public final class ClusterIdLookup implements ClusterIds {
         var guard = new ResponseSizeGuard();
         var admin =
             cluster.createClient(
-                "hamstring-operator-cluster-id", guard, new StaleBrokerGuard(), timeout.get());
+                "hamstring-operator-cluster-id", guard, new StaleBrokerGuard(), timeout);
         var isAnswered = false;
         for (int call = 0; call < CALLS_PER_CLIENT && !isAnswered; call++) {
           var answer =
@@ -110,7 +109,7 @@ public final class ClusterIdLookup implements ClusterIds {
         }
         admin.close(Duration.ZERO);
         if (!isAnswered) {
-          timeout.timedOut();
+          timeout = Collections.min(List.of(timeout.multipliedBy(2), KafkaCluster.SLOW_FIRST_CALL));
         }
       } catch (KafkaException refused) {
         onFailure(AdminErrorClassifier.connectivityWithoutClient(refused));

@@ -1,6 +1,5 @@
 package io.hamstring.operator.polling;
 
-import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.operator.kafka.KafkaCluster;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,7 +41,7 @@ final class PollTimeout {
     quickPolls =
         duration.compareTo(KafkaCluster.CALL_TIMEOUT.dividedBy(2)) < 0 ? quickPolls + 1 : 0;
     if (hasTimedOut && needed.compareTo(timeout.plusSeconds(1)) > 0) {
-      timeout = Collections.min(List.of(needed, AdaptiveTimeout.MAX));
+      timeout = Collections.min(List.of(needed, KafkaCluster.MAX_CALL_TIMEOUT));
     } else if (!isReachable || quickPolls >= QUICK_POLLS) {
       timeout = KafkaCluster.CALL_TIMEOUT;
     } else if (hasTimedOut && isNewClient && needed.compareTo(timeout.dividedBy(2)) < 0) {

@@ -1,10 +1,10 @@
 package io.hamstring.kafka;
 
-import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.ChangelogSettings;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.LogEnd;

@@ -1,6 +1,6 @@
 package io.hamstring.kafka;
 
-import io.hamstring.contract.AdaptiveTimeout;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.KafkaCallException;
 import java.time.Duration;
 import java.util.Collections;

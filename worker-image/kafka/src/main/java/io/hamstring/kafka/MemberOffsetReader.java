@@ -1,6 +1,6 @@
 package io.hamstring.kafka;
 
-import io.hamstring.contract.AdaptiveTimeout;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.stage.Partition;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.hamstring.kafka;
 
 import static io.hamstring.kafka.KafkaOffsetReader.await;
 
-import io.hamstring.contract.AdaptiveTimeout;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.ReadLimits;

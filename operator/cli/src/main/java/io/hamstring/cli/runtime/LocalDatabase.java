@@ -101,7 +101,8 @@ final class LocalDatabase implements AutoCloseable {
     var folder = Files.createDirectories(output.resolve(FOLDER));
     for (var table : tableNames()) {
       var name = URLEncoder.encode(table.replace("\"", ""), StandardCharsets.UTF_8);
-      server.export(DATABASE, "SET TimeZone = 'UTC'; " + rowsOf(table), folder.resolve(name + ".jsonl"));
+      server.export(
+          DATABASE, "SET TimeZone = 'UTC'; " + rowsOf(table), folder.resolve(name + ".jsonl"));
     }
   }
 

@@ -55,7 +55,10 @@ final class RunDiagnosis {
 
   private boolean blocksStart(PipelineCondition condition, Duration time) {
     // A pending replay request can be the remedy for a blocked partition.
-    var blocked = replays.haveEnded() ? ageOf(condition.reason + " since " + condition.lastTransitionTime, time) : Duration.ZERO;
+    var blocked =
+        replays.haveEnded()
+            ? ageOf(condition.reason + " since " + condition.lastTransitionTime, time)
+            : Duration.ZERO;
     return staysBlocked(condition.reason, blocked);
   }
 

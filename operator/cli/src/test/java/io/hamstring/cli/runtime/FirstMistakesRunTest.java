@@ -80,7 +80,8 @@ class FirstMistakesRunTest {
         .hasSize(12)
         .isSorted()
         .contains("{\"customer\":\"zoë\",\"partition_number\":0,\"cents\":21}");
-    assertThat(tables.resolve("Notes%2F1.jsonl")).hasContent("{\"note\":[1, 2],\"at\":\"2026-01-01T00:00:00+00:00\"}");
+    assertThat(tables.resolve("Notes%2F1.jsonl"))
+        .hasContent("{\"note\":[1, 2],\"at\":\"2026-01-01T00:00:00+00:00\"}");
   }
 
   private FinishedRun runSql(String statement) throws IOException {

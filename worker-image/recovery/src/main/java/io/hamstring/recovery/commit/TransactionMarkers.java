@@ -3,9 +3,9 @@ package io.hamstring.recovery.commit;
 import static io.hamstring.recovery.client.TransactionAdmin.GROUP_OFFSETS;
 import static io.hamstring.recovery.client.TransactionAdmin.UNACKNOWLEDGED;
 
-import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ReportPhrase;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot.Range;

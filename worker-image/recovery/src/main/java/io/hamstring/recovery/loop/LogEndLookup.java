@@ -1,6 +1,6 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.contract.AdaptiveTimeout;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.LogEnd;

@@ -1,8 +1,8 @@
 package io.hamstring.recovery.partition;
 
-import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OffsetSnapshot;

@@ -1,7 +1,7 @@
 package io.hamstring.recovery.state;
 
-import io.hamstring.contract.AdaptiveTimeout;
 import io.hamstring.contract.FailureKind;
+import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.KafkaCallException;

@@ -1,4 +1,4 @@
-package io.hamstring.contract;
+package io.hamstring.recovery.client;
 
 import java.time.Duration;
 
