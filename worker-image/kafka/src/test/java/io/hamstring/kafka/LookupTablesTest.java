@@ -147,10 +147,10 @@ class LookupTablesTest {
     kafka.write(merchants, 0, "without a key");
     pay("m1", null);
     awaitOutputs();
-    await().atMost(TIMEOUT).until(() -> gauge("rows") == 200);
-    assertThat(
-            metrics.get("hamstring.worker.lookup.table.keyless.records").functionCounter().count())
-        .isOne();
+    // The table also had 200 rows before its last commit, so wait for its last record.
+    var keyless = metrics.get("hamstring.worker.lookup.table.keyless.records").functionCounter();
+    await().atMost(TIMEOUT).until(() -> keyless.count() == 1);
+    assertThat(gauge("rows")).isEqualTo(200);
   }
 
   @Test
