@@ -68,7 +68,7 @@ final class LookupReporter {
   /** Null if the worker does not wait for this table. */
   private LookupReport.Wait waitFor(TableFollower table) {
     long now = context.nanos();
-    if (!table.progress().isLoaded() || table.isTooLarge()) {
+    if (table.releasedPoll() < 0 || table.isTooLarge()) {
       var delay = table.delay(now);
       var previous = reported.get(table);
       boolean continues = previous != null && previous.cause() == delay.cause();

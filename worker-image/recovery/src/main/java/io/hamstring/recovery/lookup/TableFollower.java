@@ -39,6 +39,12 @@ final class TableFollower {
   /** A loader that is behind, and has not advanced for this long, is no longer merely loading. */
   private static final Duration MAX_STANDSTILL = Duration.ofSeconds(30);
 
+  /**
+   * Limits the memory of the targets while the loader is blocked, for example by a hanging
+   * transaction. At the limit, checks become less frequent, and each replaces the latest target.
+   */
+  private static final int MAX_TARGETS = 1_000;
+
   final TableSource source;
 
   private final LoopContext context;
@@ -119,14 +125,14 @@ final class TableFollower {
     return progress;
   }
 
-  /** The number of the latest poll whose records the table is complete for; -1 if not loaded. */
+  /** The number of the latest poll whose records the table is complete for; -1 if there is none. */
   long releasedPoll() {
     return progress.isLoaded() ? releasedPoll : -1;
   }
 
   /** How long until a check is due for the input up to this poll; forever if none is needed. */
   long nanosUntilCheck(long poll, long now) {
-    boolean isUrgent = needsCheck || poll > checkedPoll;
+    boolean isUrgent = needsCheck || (poll > checkedPoll && targets.size() < MAX_TARGETS);
     if (isChecking || isClosed || (!isUrgent && targets.isEmpty())) {
       return Long.MAX_VALUE;
     }
@@ -191,6 +197,9 @@ final class TableFollower {
       targets.removeLast();
       targets.add(new Target(target.poll(), last.ends(), last.since()));
     } else if (last.poll() < target.poll()) {
+      if (targets.size() == MAX_TARGETS) {
+        targets.removeLast();
+      }
       targets.add(target);
     }
     releaseReachedTargets();
@@ -249,6 +258,7 @@ final class TableFollower {
       events.accept(
           new WorkerEvent.TableLoaded(source.store().name(), next.rows(), next.bytes(), took));
     }
+    renewTargetsAfterGap(previous, next);
     switch (next.stop()) {
       case DONE, MORE_PARTITIONS -> {
         needsCheck |= next.stop() == Stop.MORE_PARTITIONS;
@@ -272,6 +282,19 @@ final class TableFollower {
       case BUSY, FAILED -> readDelay.failed(now);
     }
     releaseReachedTargets();
+  }
+
+  /**
+   * Requests new high watermarks for all waiting input after a reload or a failure of the loader.
+   * Meanwhile, compaction may have removed a row in favor of a value beyond the earlier targets.
+   */
+  private void renewTargetsAfterGap(Progress previous, Progress next) {
+    boolean hadGap = !previous.isLoaded() || previous.stop() == Stop.FAILED;
+    if (hadGap && next.isLoaded() && next.stop() != Stop.FAILED && checkedPoll > 0) {
+      targets.clear();
+      needsCheck = true;
+      releasedPoll = previous.isLoaded() ? releasedPoll : -1;
+    }
   }
 
   private <T> void submit(Supplier<T> task, Consumer<T> handler) {

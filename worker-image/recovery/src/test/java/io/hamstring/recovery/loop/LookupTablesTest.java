@@ -192,6 +192,77 @@ class LookupTablesTest {
   }
 
   @Test
+  void aRowThatIsCompactedWhileReadsFailIsNotMissed() {
+    startWithOneRow();
+    topic.readFailure = TableUnavailableException.forbidden("User:shop");
+    topic.write(0, "m2", "travel");
+    scenario.write(0, "m2");
+    assertWaits(10, WaitCause.TABLE_FORBIDDEN);
+    topic.readFailure = null;
+
+    assertThat(finishAfterCompactingSecondRow()).isEqualTo("fuel");
+  }
+
+  @Test
+  void aRowThatIsCompactedDuringAReloadIsNotMissed() {
+    startWithOneRow();
+    topic.readableEnd = 0;
+    topic.recreate(1);
+    topic.write(0, "m1", "food");
+    topic.write(0, "m2", "travel");
+    scenario.runFor(Duration.ofSeconds(1));
+    scenario.write(0, "m2");
+    assertWaits(10, WaitCause.TABLE_LOADING);
+
+    assertThat(finishAfterCompactingSecondRow()).isEqualTo("fuel");
+  }
+
+  /** Replaces the row m2 at offset 1, and lets the reader pause just before the new value. */
+  private String finishAfterCompactingSecondRow() {
+    topic.write(0, "m2", "fuel");
+    topic.compact(0, 1);
+    topic.readableEnd = 2;
+    scenario.runFor(Duration.ofSeconds(10));
+    topic.readableEnd = Long.MAX_VALUE;
+    return finish();
+  }
+
+  @Test
+  void checksStopPilingUpBehindAHangingTransaction() {
+    topic.write(0, "m1", "food");
+    prepare(StageProcessor.of(this::enrich));
+    scenario.memoryBudget = new MemoryBudget(256L << 20);
+    worker = scenario.start("pod");
+    process("m1");
+    topic.writeInTransaction(0, "m2", "travel");
+    writeRowsAndRecords(1_200);
+    topic.highWatermarkRequests = 0;
+    long start = scenario.kafka.now();
+    writeRowsAndRecords(100);
+    long millis = (scenario.kafka.now() - start) / 1_000_000;
+    assertThat((long) topic.highWatermarkRequests).isBetween(1L, millis / 500 + 1);
+
+    topic.write(0, "m3", "fuel");
+    scenario.write(0, "m3");
+    assertWaits(2, WaitCause.TABLE_OPEN_TRANSACTION);
+    topic.writeMarker(0, true);
+    assertThat(finish()).isEqualTo("fuel");
+    assertThat(scenario.outputs()).hasSize(1_302).containsOnly("food", "travel", "fuel");
+  }
+
+  /** Each record needs a check of its own, which finds a new high watermark. */
+  private void writeRowsAndRecords(int count) {
+    for (int i = 0; i < count; i++) {
+      topic.write(0, "m1", "food");
+      scenario.write(0, "m2");
+      scenario.kafka.advanceTime(Duration.ofMillis(30));
+      for (int steps = 0; steps < 20; steps++) {
+        worker.step();
+      }
+    }
+  }
+
+  @Test
   void aTableThatDoesNotFitStopsLoadingUntilItIsSmaller() {
     writeLargeRows(0, 150, LARGE);
     start();

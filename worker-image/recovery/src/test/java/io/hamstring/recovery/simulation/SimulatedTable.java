@@ -24,6 +24,12 @@ public final class SimulatedTable {
   /** What every request fails with; null while the topic is available. */
   public TableUnavailableException failure;
 
+  /** What only reads fail with, as when an ACL allows Describe but not Read; or null. */
+  public TableUnavailableException readFailure;
+
+  /** Reads return no records from this offset on, as if they were throttled. */
+  public long readableEnd = Long.MAX_VALUE;
+
   /** The high watermarks that a stale leader reports, by partition. */
   public final Map<Integer, Long> staleEnds = new HashMap<>();
 
@@ -36,7 +42,7 @@ public final class SimulatedTable {
 
   private final Random random;
 
-  /** An entry is null for a marker or an aborted record. */
+  /** An entry is null for a marker, or for an aborted or compacted record. */
   private final List<List<Change>> logs = new ArrayList<>();
 
   /** The offsets of each partition's open transaction. */
@@ -86,6 +92,11 @@ public final class SimulatedTable {
 
   public void truncate(int partition, int end) {
     logs.get(partition).subList(end, logs.get(partition).size()).clear();
+  }
+
+  /** Removes a record, as compaction does if a later record has the same key. */
+  public void compact(int partition, int offset) {
+    logs.get(partition).set(offset, null);
   }
 
   private long stableEnd(int partition) {
@@ -150,6 +161,9 @@ public final class SimulatedTable {
     @Override
     public Read read(String topicId, Set<Partition> partitions) {
       requireAvailable(partitions);
+      if (readFailure != null) {
+        throw readFailure;
+      }
       var partition = new Partition(TOPIC, random.nextInt(partitions.size()));
       var log = logs.get(partition.number());
       long from = positions.getOrDefault(partition, 0L);
@@ -159,7 +173,7 @@ public final class SimulatedTable {
         return new PositionLost();
       }
       // The fetch of a shorter log can still be waiting when a check finds the log's end.
-      to = Math.max(from, to);
+      to = Math.max(from, Math.min(to, readableEnd));
       positions.put(partition, to);
       var records = to == from ? List.<Change>of() : log.subList((int) from, (int) to);
       return new Rows(
