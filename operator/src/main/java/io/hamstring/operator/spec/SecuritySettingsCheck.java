@@ -77,6 +77,10 @@ record SecuritySettingsCheck(
     if (key == null || !isInUse(name) || TIMING.matcher(name).matches()) {
       return false;
     }
+    if (name.equals(PROTOCOL)) {
+      // Kafka ignores the case of this value.
+      return !value.equalsIgnoreCase("PLAINTEXT");
+    }
     // Parsing the name of a class would load it.
     return key.type == ConfigDef.Type.CLASS
         || !Objects.equals(ConfigDef.parseType(name, value, key.type), key.defaultValue);

@@ -45,6 +45,7 @@ class SecuritySettingsCheckTest {
           OAUTH, admin: {SCRAM}, BOTH: {sasl.oauthbearer.jwt.retriever.class: org.example.Own}
           SCRAM, consumerConfig: {sasl.oauthbearer.header.urlencode: true}
           consumerConfig: {security.protocol: PLAINTEXT}
+          consumerConfig: {security.protocol: plaintext}
           """)
   void aHarmlessDifferenceHasNoWarning(String kafka) {
     assertThat(resolve(kafka).warnings()).isEmpty();
