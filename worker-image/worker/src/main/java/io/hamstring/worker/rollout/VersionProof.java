@@ -71,7 +71,7 @@ final class VersionProof {
   private final Duration batchTimeout;
   private final Map<Partition, Wait> waits = new HashMap<>();
 
-  /** The records that blocked a partition when an attempt failed. */
+  /** The records that blocked a partition when an attempt failed, except known bad ones. */
   private final Set<String> failedRecords = new HashSet<>();
 
   private Duration updatedAt = Duration.ZERO;
@@ -110,9 +110,9 @@ final class VersionProof {
   }
 
   /** Ends a failed attempt. Its good and its failed records still count towards the tolerance. */
-  void startAgain(WorkerReport report) {
-    report
-        .partitions()
+  void startAgain(WorkerReport report, KnownBadRecords knownBad) {
+    report.partitions().stream()
+        .filter(Predicate.not(knownBad::containsNextOf))
         .forEach(partition -> RolloutState.recordId(partition).ifPresent(failedRecords::add));
     goodInAttempt = 0;
     waits.clear();

@@ -161,7 +161,7 @@ public final class VersionTrial {
       failedRecord = failure.get().record().orElse(failedRecord);
       recordFailure = problem(failure.get().detail(), recordFailure, report);
       if (!isAlone) {
-        proof.startAgain(report);
+        proof.startAgain(report, knownBad);
         withdraw(failure.get().detail(), now);
       }
     } else {

@@ -408,6 +408,22 @@ class VersionTrialTest implements VersionTrial.Worker {
     assertThat(trial.isPassed()).isEqualTo(passes);
   }
 
+  /** Fifteen good records allow one failure, but not two. */
+  @Test
+  void knownBadRecordDoesNotCountAgainstARetrial() {
+    rollout = withBaseline(Set.of("in-1@5"), 100, Duration.ZERO);
+    var knownBad =
+        new PartitionReport(
+            "in", 1, 1, Instant.EPOCH, 5, 5, 0, 0, false, Instant.EPOCH, BLOCKED.waiting());
+    run(6, BLOCKED, knownBad);
+    run(40);
+    recordsIn = 14;
+    process(1, 1);
+    run(10, BLOCKED, knownBad);
+
+    assertThat(trial.isPassed()).isTrue();
+  }
+
   @ParameterizedTest
   @CsvSource({"25, 0", "55, 50"})
   void slowStageWithABacklogIsNotIdle(int secondsPerRecord, int batchSeconds) {
