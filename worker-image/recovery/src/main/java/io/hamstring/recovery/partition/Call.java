@@ -43,13 +43,16 @@ public final class Call {
   /** Whether the call was dropped, for example after an abort, so that its outcome is discarded. */
   boolean isDropped;
 
-  /** Whether the call tests if an unavailable service has recovered. */
+  /** Whether this call is a probe, which tests whether an unavailable service has recovered. */
   boolean isProbe;
 
   long startedAt;
   long retryAt;
 
-  /** The start time of the most recent successful call that was known when this call started. */
+  /**
+   * The start time of the latest successful call, as known when this call started. It shows whether
+   * another record succeeded between two failures of this call's record.
+   */
   public long successBefore;
 
   /** Supplies the stack trace of the thread running the call, or null. Set by that thread. */

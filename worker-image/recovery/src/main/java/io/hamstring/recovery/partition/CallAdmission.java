@@ -23,12 +23,15 @@ public final class CallAdmission {
   private long checkedEnd = Long.MAX_VALUE;
 
   /**
-   * The record at the head of the queue when the queue was cut to free memory, until that record
-   * leaves the queue.
+   * The record that was first in the queue when the end of the queue was dropped to free memory.
+   * Cleared once this record has left the queue.
    */
   private InputRecord headAtQueueCut;
 
-  /** The scheduler's sequence number for the partition's most recent call. */
+  /**
+   * The sequence number that the scheduler gave this partition's most recent call. The partition
+   * with the lowest number has waited longest.
+   */
   long lastTurn;
 
   CallAdmission(
@@ -85,8 +88,9 @@ public final class CallAdmission {
   }
 
   /**
-   * How many calls precede the first record involved in a crash. That record waits until it is at
-   * the head of the queue, because only then does it run alone.
+   * Returns how many calls can start without reaching a record that was being processed when the
+   * stage's process crashed. Such a record must run alone, which is only possible once it is at the
+   * head of the queue.
    */
   private int reachBeforeCrash() {
     var crashed = partition.failures().firstCrashed();
@@ -102,8 +106,8 @@ public final class CallAdmission {
   }
 
   /**
-   * The number of records for the next call. A healthy partition can pass several batches, or one
-   * enlarged batch, to a processing thread.
+   * The number of records for the next call. For a partition without recent failures, this can be
+   * several batches, or one batch above the configured size.
    */
   private int callSize(int maxRecords) {
     if (settings.hasKeyLanes() || partition.failures().of(partition.queue().peek()).isPresent()) {
@@ -221,8 +225,9 @@ public final class CallAdmission {
   }
 
   /**
-   * Records that the end of the queue was dropped to free memory. Only the first record runs until
-   * it completes, because later records would be dropped again after each call.
+   * Notes that the end of the queue was dropped to free memory. Until the first queued record
+   * completes, no other record starts, because later records would be dropped again after each
+   * call.
    */
   void queueCut() {
     headAtQueueCut = partition.queue().peek();

@@ -23,8 +23,8 @@ public record CallOutcome(
   /**
    * The result of consecutive records.
    *
-   * @param isQuick whether the records span several batches that were too fast to have blocked on
-   *     anything
+   * @param isQuick whether the records span several batches that ran too fast to have waited for a
+   *     service, so that they are cheap to reprocess
    */
   public record Part(int records, Result<?> result, boolean isQuick) {}
 

@@ -13,9 +13,10 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * Chooses the partition that gets the next free thread: the one with the fewest running calls, and
- * among those the least recently scheduled, so that one backlog does not delay other partitions. A
- * stage can process the oldest records first instead. Used by the loop thread only.
+ * Chooses the partition that gets the next free thread. The partition with the fewest running calls
+ * goes first, and ties go to the least recently scheduled, so that one backlog does not delay other
+ * partitions. With {@code oldestFirst}, the partition with the oldest record goes first instead.
+ * Used by the loop thread only.
  *
  * <p>With parallel records, a few threads are reserved for partitions without a running call, so
  * that a slow partition cannot occupy all threads.
@@ -23,12 +24,15 @@ import java.util.function.ToIntFunction;
 public final class CallScheduler {
 
   /**
-   * The thread count divided by this value, but at least one thread, can be reserved for partitions
-   * without a running call.
+   * The number of threads reserved for partitions without a running call is at most the thread
+   * count divided by this value. One thread can always be reserved.
    */
   private static final int RESERVE_DIVISOR = 8;
 
-  /** New partitions go first: their records have waited since the last owner stopped. */
+  /**
+   * Orders partitions by fewest running calls, and then by least recently scheduled. Newly assigned
+   * partitions therefore go first, as their records have waited since the previous owner stopped.
+   */
   private static final Comparator<PartitionState> NEXT_FIRST =
       Comparator.<PartitionState>comparingInt(state -> state.lanes.running())
           .thenComparingLong(state -> state.admission.lastTurn)
@@ -89,7 +93,10 @@ public final class CallScheduler {
     }
   }
 
-  /** Records after a poll which partitions have more to fetch, if scheduling is by timestamp. */
+  /**
+   * Notes after a poll which partitions have more records to fetch, which scheduling by timestamp
+   * requires. Does nothing if partitions are scheduled round-robin.
+   */
   public void noteLag(PollResult pollResult, Function<Partition, OptionalLong> lag) {
     if (timestampOrder != null) {
       int records = pollResult.records().values().stream().mapToInt(List::size).sum();
@@ -98,9 +105,9 @@ public final class CallScheduler {
   }
 
   /**
-   * Chooses the next partition whose first record may have crashed a worker, unless one is being
-   * tried. No other batch runs meanwhile, so that a crash has a single possible cause. Between two
-   * attempts, the other partitions get a turn.
+   * Selects a partition whose first record is suspected of crashing a worker, and starts an attempt
+   * on that record once no call is running. No other batch runs during the attempt, so that a crash
+   * has a single possible cause. Between two attempts, the other partitions are processed.
    *
    * @param isIdle whether no call is running
    */
@@ -122,7 +129,11 @@ public final class CallScheduler {
     }
   }
 
-  /** Whether the end of a crash suspect's attempt must be committed before anything else. */
+  /**
+   * Whether the worker has survived an attempt on a record suspected of crashing it, and has yet to
+   * commit that fact. This commit must come first, because until then a crash would count against
+   * the record.
+   */
   public boolean mustWithdrawAttempt() {
     return suspect != null && suspect.crashTracker.mustWithdrawAttempt();
   }
@@ -210,7 +221,7 @@ public final class CallScheduler {
     return call == null ? null : new Turn(turn.partition(), call);
   }
 
-  /** Whether a call can start for a record that precedes records that have already started. */
+  /** Whether a call can start for a record that later records of its partition have overtaken. */
   public boolean hasGaps(long now) {
     return partitions.stream()
         .anyMatch(

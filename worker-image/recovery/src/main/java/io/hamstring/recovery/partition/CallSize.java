@@ -3,31 +3,39 @@ package io.hamstring.recovery.partition;
 import java.time.Duration;
 
 /**
- * Chooses how many records of a partition are passed to the stage at once. The size starts small
- * after an assignment, so that the first output is written early. It doubles with each success up
- * to the configured batch size, and grows further while the stage stays below its target time. A
- * failure halves the size, which then does not grow until the failing record is isolated or all
- * records of the failed call have succeeded. Used by the loop thread only.
+ * Chooses how many records of a partition are passed to the stage at once. Used by the loop thread
+ * only.
  *
- * <p>Each partition has its own size, because only some partitions may have slow records. An
- * enlarged batch that fails, even as unavailable, is retried at the default size, because a
- * sidecar's HTTP server may limit the request size. A size that timed out is avoided for twenty
- * times the call's duration, unless calls become fast.
+ * <p>The size starts small after an assignment, so that the first output is written early. It
+ * doubles with each success up to the configured batch size. If the stage has a target batch time,
+ * the size grows further while batches stay below that time. Each partition has its own size,
+ * because only some partitions may have slow records.
+ *
+ * <p>A failure halves the size. The size then does not grow until the failing record is isolated,
+ * or all records of the failed call have succeeded. If a batch above the configured size fails, it
+ * is retried at no more than the configured size. This applies even if the failure looks like an
+ * outage, because a sidecar's HTTP server may limit the request size.
+ *
+ * <p>After a timeout, the size is capped at half the size of the failed call. This cap, the
+ * ceiling, lasts for twenty times the duration of that call, or until calls become fast.
  */
 public final class CallSize {
 
   /**
-   * After a batch above the configured size fails, batches stay below its size for at least this
-   * time.
+   * How long the size stays capped at half of a failed batch, if that batch had grown beyond the
+   * configured size. A timeout can extend this time.
    */
   private static final long GROWN_CEILING_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** A size that was too slow is avoided for this multiple of the failed call's duration. */
+  /**
+   * After a call timed out, the size stays capped at half of that call's size for this multiple of
+   * the call's duration.
+   */
   private static final int SLOW_CEILING_FACTOR = 20;
 
   /**
-   * The ceiling is lifted early if a call at the ceiling is this many times faster than the call
-   * that failed.
+   * The size cap after a timeout is lifted early if a call of the capped size is this many times
+   * faster than the call that timed out.
    */
   private static final int QUICK_FACTOR = 4;
 
@@ -42,8 +50,8 @@ public final class CallSize {
   private long ceilingEndsAt;
 
   /**
-   * The duration of the failed call that set the ceiling, or 0 if slowness was not a possible
-   * cause.
+   * The duration of the failed call that last capped the size, or 0 if that call cannot have failed
+   * for being too slow.
    */
   private long slowNanos;
 
@@ -63,7 +71,9 @@ public final class CallSize {
     return size;
   }
 
-  /** Resets the size, the ceiling and the search for a failing record. */
+  /**
+   * Returns to the initial size, removes the size cap, and ends any search for a failing record.
+   */
   void reset() {
     size = firstSize;
     ceiling = maxSize;
@@ -71,7 +81,8 @@ public final class CallSize {
   }
 
   /**
-   * Handles the loss of the partition. A search for a failing record continues if the partition is
+   * Reduces the size to at most its initial value when the partition is lost. During a search for a
+   * failing record, the size is kept instead. The search can then continue if the partition is
    * reassigned to this worker, for example after a sidecar crash.
    */
   void suspend() {
@@ -101,9 +112,9 @@ public final class CallSize {
   }
 
   /**
-   * The size at which a batch like this one would reach the target time or the memory for its
-   * outputs. The size at most doubles, so that it never far exceeds what the stage has already
-   * handled.
+   * Estimates the largest batch that stays within both the target time and the output memory limit,
+   * by extrapolating from a batch of {@code records} records. The size at most doubles, so that it
+   * never far exceeds what the stage has already handled.
    */
   private int sizeAtTarget(int records, long nanos, double memoryShare) {
     double load = Math.max((double) nanos / targetNanos, memoryShare);
@@ -113,9 +124,12 @@ public final class CallSize {
   }
 
   /**
-   * Halves the size after a call failed. If all its records then succeed in smaller calls, the size
-   * may have been the cause, so a temporary ceiling applies.
+   * Halves the size after a call with {@code records} records failed. The size itself may have been
+   * the cause, so it is also capped at half of {@code records}. The cap lasts for twenty times
+   * {@code slowNanos}, and for at least one minute if the batch was above the configured size.
    *
+   * @param lastOffset the offset of the call's last record. The size does not grow before this
+   *     record has succeeded, unless a single record is found to fail.
    * @param slowNanos how long the call took if it may have been too slow, otherwise 0
    */
   void failed(int records, long lastOffset, long slowNanos, long now) {
@@ -143,8 +157,8 @@ public final class CallSize {
   }
 
   /**
-   * Ends the search and lifts the ceiling, because a single record caused the failure, not the
-   * size.
+   * Ends the search for a failing record and removes the size cap, because a single record caused
+   * the failure, not the size.
    */
   void endSearch() {
     ceiling = maxSize;

@@ -6,8 +6,9 @@ import io.hamstring.stage.StateSnapshot;
 import java.util.Optional;
 
 /**
- * The part of a changelog that a restore has to read. Compaction retains transaction markers for a
- * day, so the owner shortens this part by writing a full copy of the store, in parts called slices.
+ * The part of a changelog that a restore has to read. Compaction alone does not keep it short,
+ * because transaction markers are retained for a day. The partition's owner therefore occasionally
+ * writes a full copy of the store, in parts called slices, and later restores start at that copy.
  *
  * @param topicId the changelog's topic ID, or empty if unknown, in which case no copy is made
  * @param start where the last complete copy begins, or 0
@@ -20,7 +21,7 @@ public record ChangelogTail(String topicId, long start, long end, long bytes, Co
   /** The size of a transaction marker plus the header of the transaction's record batch. */
   public static final int TRANSACTION_BYTES = 78 + 61;
 
-  /** The size of a changelog record with both headers, excluding its key and value. */
+  /** The size of a changelog record with its two Hamstring headers, excluding its key and value. */
   private static final int RECORD_BYTES = 32;
 
   private static final byte[] LOWEST_KEY = {};

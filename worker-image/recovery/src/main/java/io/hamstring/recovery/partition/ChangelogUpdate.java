@@ -28,9 +28,9 @@ public record ChangelogUpdate(
   public static final String WRITTEN_AT = "at";
 
   /**
-   * The header with a hash of the input topic's ID, in four bytes. Brokers delete a topic's
-   * committed offsets with the topic, so only this header distinguishes a recreated input topic
-   * from a deleted group. Earlier releases ignore the header.
+   * The header that contains a four-byte hash of the input topic's ID. It shows whether the input
+   * topic was recreated. Missing offsets cannot show that, because brokers delete them both with
+   * the topic and with the consumer group. Earlier releases ignore the header.
    */
   public static final String INPUT_TAG = "in";
 

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 public final class ChangelogWrite {
 
   /**
-   * The bytes copied per changed byte. A copy must outpace the stage, which can keep adding keys
-   * that remain to be copied.
+   * A slice can copy this many bytes for each byte of state changes in the same transaction. The
+   * copy must outpace the stage, which can keep adding keys that still have to be copied.
    */
   private static final int SLICE_PER_CHANGE = 2;
 
@@ -45,10 +45,11 @@ public final class ChangelogWrite {
   }
 
   /**
-   * Sends a slice of unchanged entries after the changes. They come from the same snapshot, so a
-   * slice never alters the changelog's content and holds no extra memory.
+   * Sends the next slice of the store copy: the unchanged entries from {@code fromKey} on. Call
+   * after {@link #sendChanges}. The entries come from the same snapshot as the changes, so a slice
+   * never alters the changelog's content and uses no extra memory.
    *
-   * @param extraBytes the bytes that can be sent in addition to the allowance for the changes
+   * @param extraBytes the bytes that can be sent in addition to twice the size of the changes
    * @return the unused part of {@code extraBytes}
    */
   public long sendSlice(byte[] fromKey, long extraBytes) {
@@ -86,8 +87,8 @@ public final class ChangelogWrite {
   }
 
   /**
-   * Whether the copy made progress. That requires no slice record if the store is empty or all
-   * remaining entries have changed.
+   * Whether this write advanced the store copy. This can be true although no slice record was sent,
+   * if the store is empty or all remaining entries were sent as changes.
    */
   boolean advancesCopy() {
     return advancesCopy;

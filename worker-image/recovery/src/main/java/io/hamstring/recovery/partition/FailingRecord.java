@@ -30,8 +30,8 @@ public final class FailingRecord {
 
   /** Counts a failure that can lead to the record being dead-lettered or skipped. */
   public void failed(boolean isProven, boolean isTimeout, int maxAttempts) {
-    // Restart the count at the first proof, because an outage may have caused all earlier attempts
-    // to fail.
+    // If the record used up its attempts during a possible outage, restart the count when it is
+    // first proven to be at fault. The outage may have caused all earlier failures.
     attempts = isProven && isBeyondAttempts && !hasBeenAtFault ? 1 : attempts + 1;
     failures++;
     crashes = 0;
@@ -95,9 +95,10 @@ public final class FailingRecord {
   }
 
   /**
-   * Starts the outage tolerance period if necessary, and returns whether a call that began after
-   * that period has failed. Only a partition's first record is checked, so that few records are
-   * given up in a long outage.
+   * Starts the record's outage tolerance period, unless it has already started. Returns whether the
+   * period is over, which requires that an attempt that began after the period has failed too.
+   * Callers use this only for a partition's first record, so that few records are given up in a
+   * long outage.
    */
   public boolean useTolerance(Duration tolerance, long now) {
     toleratedSince = hasTolerance ? toleratedSince : now;
@@ -105,7 +106,10 @@ public final class FailingRecord {
     return tolerance.isZero() || latestStartedAt - toleratedSince >= tolerance.toNanos();
   }
 
-  /** The rest of the record's tolerance, which is all of it until the tolerance has started. */
+  /**
+   * How much of the outage {@code tolerance} is left for this record. Returns the full duration
+   * until {@link #useTolerance} has started the period.
+   */
   public Duration remainingOf(Duration tolerance, long now) {
     return hasTolerance ? tolerance.minusNanos(now - toleratedSince) : tolerance;
   }

@@ -15,21 +15,26 @@ import java.util.TreeMap;
  * The failed calls of one partition, and the time at which the next call can start. This class only
  * stores facts, and makes no decisions. Used by the loop thread only.
  *
- * <p>Undecided records, whose failures cannot be attributed to either the record or a service, are
- * costly to isolate. They are therefore remembered across outages and until the partition's next
- * assignment to this worker, which leaves its group while its sidecar restarts. A record involved
- * in a sidecar crash is retried while no other call runs, because a crash fails all running calls.
+ * <p>A record is <em>undecided</em> if the stage cannot tell whether the record or a service caused
+ * its failure. Isolating such a record is costly, so it is remembered across outages. It is also
+ * remembered when the partition is lost and reassigned to this worker, because a worker leaves its
+ * group while its sidecar restarts. A record involved in a sidecar crash is retried while no other
+ * call runs, because a crash fails all running calls.
  */
 public final class FailureHistory {
 
-  /** The delays between the attempts of a record that blocks its partition. */
+  /**
+   * The initial retry delay for a record that blocks its partition. It doubles up to {@link
+   * #MAX_BLOCKED_DELAY}.
+   */
   private static final Duration FIRST_BLOCKED_DELAY = Duration.ofSeconds(5);
 
   private static final Duration MAX_BLOCKED_DELAY = Duration.ofSeconds(30);
 
   /**
-   * The retry delays if each attempt crashes a container. The kubelet resets its restart backoff
-   * after ten minutes.
+   * The initial retry delay for a blocking record that crashes a container on each attempt. It
+   * doubles up to {@link #MAX_CRASH_DELAY}, the time after which the kubelet resets its restart
+   * backoff.
    */
   private static final Duration FIRST_CRASH_DELAY = Duration.ofMinutes(1);
 
@@ -38,8 +43,9 @@ public final class FailureHistory {
   private static final long NONE = -1;
 
   /**
-   * The latest failure in each lane, by offset, even if the record was given up. A lane has several
-   * entries only while earlier records are being reprocessed.
+   * The latest failure of each record key ({@link Lane}), indexed by offset. An entry remains even
+   * after its record was given up. A key has several entries only while earlier records are being
+   * reprocessed.
    */
   public final Map<Lane, NavigableMap<Long, Run>> runs = new HashMap<>();
 
@@ -52,7 +58,10 @@ public final class FailureHistory {
   private int outages;
   private int blocks;
 
-  /** The records up to this offset share one attempt count for conflicts. */
+  /**
+   * The last offset of the records that {@link #conflicts} applies to. A {@code
+   * RecordConflictException} for any record up to this offset increments that one counter.
+   */
   private long conflictEnd = NONE;
 
   private int conflicts;
@@ -63,18 +72,24 @@ public final class FailureHistory {
   private boolean awaitsEachCommit;
 
   /**
-   * The offset after this partition's records in the latest rejected transaction with dead letters.
+   * Kafka has rejected a transaction with dead letters, and this partition's records in it end
+   * before this offset. Below this offset, each batch with dead letters gets a transaction of its
+   * own.
    */
   private long refusedEnd = NONE;
 
   /**
-   * The committed offset and the wait to report again, kept while the partition is not assigned.
+   * The committed offset at the time the partition was lost; {@link #NONE} once the partition has
+   * resumed.
    */
   private long suspendedAt = NONE;
 
   private PartitionWait suspendedWait;
 
-  /** Identifies a sequence of related records: the record key, or the offset if the key is null. */
+  /**
+   * Identifies the records whose failures are tracked together. Records with the same key share a
+   * lane. A record without a key has its own lane, identified by its offset.
+   */
   public record Lane(ByteBuffer key, long offset) {
 
     public static Lane of(InputRecord record) {
@@ -87,8 +102,8 @@ public final class FailureHistory {
    * The latest failure in a run of consecutive failures in one lane. Times are monotonic.
    *
    * @param runSince when the lane's records started failing with this exception
-   * @param isExplained whether another record succeeded between this failure and an earlier one in
-   *     the run
+   * @param isExplained whether an outage is ruled out, because another record succeeded between
+   *     this failure and an earlier one in the run
    */
   public record Run(
       long offset,
@@ -98,7 +113,10 @@ public final class FailureHistory {
       long latestAt,
       boolean isExplained) {}
 
-  /** The delay in nanoseconds after this many failures in a row. */
+  /**
+   * The exponential backoff in nanoseconds after {@code failures} consecutive failures. It starts
+   * at {@code first} and doubles up to {@code max}.
+   */
   public static long delay(Duration first, Duration max, int failures) {
     return (long) Math.min(first.toNanos() * Math.pow(2, failures - 1), max.toNanos());
   }
@@ -117,8 +135,8 @@ public final class FailureHistory {
   }
 
   /**
-   * The record's entry. Empty if the record is null or has not failed, or if an outage has ended
-   * since.
+   * Returns the failure history of {@code record}. Empty if the record is null or has not failed,
+   * or if {@link #forgive} has reset its history after an outage.
    */
   public Optional<FailingRecord> of(InputRecord record) {
     return record == null || records.isEmpty()
@@ -131,15 +149,15 @@ public final class FailureHistory {
   }
 
   /**
-   * The offset of the next failing record after this one. A call ends there, so that the failing
-   * record is retried alone.
+   * The offset of the first failing record after {@code record}, or {@code Long.MAX_VALUE} if there
+   * is none. A call must end before that offset, so that the failing record is retried alone.
    */
   long nextFailingAfter(InputRecord record) {
     var next = records.isEmpty() ? null : records.higherKey(record.offset());
     return next == null ? Long.MAX_VALUE : next;
   }
 
-  /** The offset of the first record that was in a crash of the stage's process. */
+  /** The offset of the first record that was being processed when the stage's process crashed. */
   OptionalLong firstCrashed() {
     return records.isEmpty()
         ? OptionalLong.empty()
@@ -150,7 +168,9 @@ public final class FailureHistory {
   }
 
   /**
-   * Forgets records that succeeded. Returns whether one of them had already exhausted its attempts.
+   * Forgets the failures of the records in this inclusive offset range, which have now succeeded.
+   * Returns whether one of these records had already exhausted its attempts, which indicates that
+   * there was an outage.
    */
   public boolean succeeded(long firstOffset, long lastOffset) {
     if (records.isEmpty()) {
@@ -163,8 +183,8 @@ public final class FailureHistory {
   }
 
   /**
-   * Forgets the records up to this offset, which have left the queue with a result or were given
-   * up.
+   * Forgets the failures of all records up to {@code lastOffset}, and ends the partition's backoff.
+   * Called when these records leave the queue, with a result or because they were given up.
    */
   void passed(long lastOffset) {
     isRetrying = false;
@@ -176,9 +196,12 @@ public final class FailureHistory {
   }
 
   /**
-   * Counts a conflict of the records from {@code offset} on, and returns their conflict count.
+   * Counts a {@code RecordConflictException} for the batch that begins at {@code offset}. The
+   * records at the head of the queue have one common counter, which restarts when a batch begins
+   * after them.
    *
-   * @param lastOffset the last record that shares the attempts, if this is their first conflict
+   * @param lastOffset the last record that the counter covers, if it restarts with this call
+   * @return the value of the counter
    */
   public int countConflict(long offset, long lastOffset) {
     if (offset > conflictEnd) {
@@ -199,8 +222,9 @@ public final class FailureHistory {
   }
 
   /**
-   * Resets the attempts, outage tolerance and evidence of all but undecided records, because an
-   * outage may have caused the failures.
+   * Forgets the failures that an outage may have caused, so that the records start again with all
+   * their attempts and their full outage tolerance. A record keeps its history if the stage could
+   * not tell whether that record caused the failure.
    */
   public void forgive() {
     records.values().removeIf(record -> !record.isUndecided());
@@ -217,7 +241,10 @@ public final class FailureHistory {
     pausedUntil = time;
   }
 
-  /** Schedules a slow retry of a record that blocks its partition. */
+  /**
+   * Schedules the next retry of the record at {@code offset}, which blocks its partition. The delay
+   * doubles with each retry, and is longer if the record crashes the stage's process.
+   */
   void blocked(long offset, long now) {
     blocks++;
     var record = records.computeIfAbsent(offset, unknown -> new FailingRecord(now));
@@ -228,7 +255,10 @@ public final class FailureHistory {
                 : delay(FIRST_BLOCKED_DELAY, MAX_BLOCKED_DELAY, blocks)));
   }
 
-  /** Cancels the backoff of a blocking record, unless it crashes the stage's process. */
+  /**
+   * Lets the blocking record at {@code offset} be retried immediately. A record that crashes the
+   * stage's process keeps its backoff.
+   */
   public void retryNow(long offset, long now) {
     Optional.ofNullable(records.get(offset))
         .filter(failing -> failing.crashes() == 0)
@@ -247,7 +277,7 @@ public final class FailureHistory {
     return failing != null && failing.retryAt() - paused > 0 ? failing.retryAt() : paused;
   }
 
-  /** Whether the latest call has failed. */
+  /** Whether the partition is retrying after a failed call, or is blocked by a failing record. */
   boolean isRetrying() {
     return isRetrying || blocks > 0;
   }
@@ -259,7 +289,10 @@ public final class FailureHistory {
     refused = failure;
   }
 
-  /** Returns and clears the {@link #refused} failure. Empty if it belongs to another record. */
+  /**
+   * Returns the failure stored by {@link #refused(RecordFailure)} if it belongs to {@code record}.
+   * The stored failure is cleared in either case.
+   */
   Optional<RecordFailure> takeRefusal(InputRecord record) {
     var failure = Optional.ofNullable(refused);
     refused = null;
@@ -267,8 +300,8 @@ public final class FailureHistory {
   }
 
   /**
-   * Makes each batch wait for the previous batch's commit until the record with the rejected output
-   * is found, because a rejection is only detected at commit time.
+   * Sets whether each batch must wait until the previous batch is committed. This isolates a record
+   * whose output Kafka rejects, because the rejection only shows when the transaction fails.
    */
   void awaitEachCommit(boolean awaits) {
     awaitsEachCommit = awaits;
@@ -290,7 +323,8 @@ public final class FailureHistory {
   // Assignments
 
   /**
-   * Handles the loss of the partition.
+   * Resets the history when the partition is lost. Only the undecided records are kept for {@link
+   * #resumeAt}, along with {@code wait} if it refers to one of them.
    *
    * @param wait why a record blocks the partition, or null
    */
@@ -307,12 +341,19 @@ public final class FailureHistory {
     awaitsEachCommit = false;
   }
 
-  /** Whether someone has moved the offset back since {@link #suspend}. */
+  /**
+   * Whether {@code offset} is below the offset that was committed when the partition was lost,
+   * which means that the group's offset was moved back in the meantime.
+   */
   boolean isRewoundTo(long offset) {
     return offset < suspendedAt;
   }
 
-  /** Resumes at this offset after a reassignment. Returns the earlier wait if it still applies. */
+  /**
+   * Forgets the failures before {@code offset}, where the partition resumes after a reassignment.
+   * If a record at or after that offset was blocking the partition when it was lost, returns the
+   * reason to report again.
+   */
   Optional<PartitionWait> resumeAt(long offset) {
     records.headMap(offset).clear();
     var wait = Optional.ofNullable(suspendedWait).filter(known -> known.offset() >= offset);

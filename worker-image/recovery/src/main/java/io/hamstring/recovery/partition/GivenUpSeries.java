@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
  * Counts the records that a partition has given up in a row, for {@code onPoison.maxConsecutive}.
  * Each offset is committed with its count. Used by the loop thread only.
  *
- * <p>During a rollout, an old worker can get a partition back from the corrected version. A version
- * that has reached the limit therefore remains at the limit until it processes a record
- * successfully itself.
+ * <p>A program version that has reached the limit stays at the limit until that same version
+ * processes a record successfully. Otherwise, an old worker that gets a partition back from the
+ * corrected version during a rollout would give up further records.
  */
 public final class GivenUpSeries {
 
@@ -53,8 +53,8 @@ public final class GivenUpSeries {
   }
 
   /**
-   * Whether this owner has extended a previous owner's series, and no successful record has ended
-   * it.
+   * Whether the current series of given-up records began under a previous owner of the partition,
+   * and this worker has added to it without a success in between.
    */
   public boolean extendsEarlierSeries() {
     return extendsEarlierSeries;
@@ -69,7 +69,10 @@ public final class GivenUpSeries {
     return new SeriesMark(count, isOwn(before) ? "" : before.limited());
   }
 
-  /** Whether a batch without failures changes this mark. */
+  /**
+   * Whether a batch without failures would change {@code mark}, by resetting its count or by
+   * clearing this version's reached limit.
+   */
   public boolean isEndedBySuccess(SeriesMark mark) {
     return mark.count() > 0 || isOwn(mark);
   }
@@ -97,7 +100,11 @@ public final class GivenUpSeries {
     return version.get() + ":" + limit;
   }
 
-  /** Counts in offset order, because a stage can report its rejections in any order. */
+  /**
+   * Computes the number of consecutive given-up records through a batch, starting from {@code
+   * before}. It iterates over the batch rather than over {@code givenUp}, because a stage can
+   * report its rejections in any order.
+   */
   private Counts counts(int before, Batch batch, List<RecordFailure> givenUp) {
     if (limit == 0 || givenUp.isEmpty()) {
       return new Counts(0, 0);

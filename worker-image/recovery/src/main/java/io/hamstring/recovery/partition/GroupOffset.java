@@ -20,12 +20,15 @@ public final class GroupOffset {
 
   private Position committed;
 
-  /** Where a partition without a usable offset starts, until that is committed; otherwise null. */
+  /**
+   * The position chosen for a partition that has no usable committed offset. Null once that
+   * position is committed, or if the partition resumed at a committed offset.
+   */
   private Position start;
 
   private OffsetMetadata metadata = OffsetMetadata.NONE;
 
-  /** The offset as described to the stage; created lazily. */
+  /** The cached result of {@link #inputPosition()}; null until it is next requested. */
   private InputPosition inputPosition;
 
   GroupOffset(String group, Partition partition) {
@@ -58,17 +61,26 @@ public final class GroupOffset {
     return found.with(found.deliveries().before(position.offset()));
   }
 
-  /** The committed position; null until the group has an offset that this worker can use. */
+  /**
+   * The committed position. Null if the group had no usable offset for the partition, until this
+   * worker has committed one.
+   */
   public Position committed() {
     return committed;
   }
 
-  /** The partition's start position, until it is committed. */
+  /**
+   * The position chosen for a partition without a usable committed offset. Empty once that position
+   * is committed, or if none had to be chosen.
+   */
   Optional<Position> uncommittedStart() {
     return Optional.ofNullable(start);
   }
 
-  /** The offset to which the committed state belongs. */
+  /**
+   * The offset that the stage's committed state corresponds to. This is the committed offset, or
+   * the chosen start position if nothing is committed yet.
+   */
   public long stateOffset() {
     return (committed == null ? start : committed).offset();
   }
@@ -82,7 +94,10 @@ public final class GroupOffset {
     return metadata.topicId();
   }
 
-  /** The committed offset as described to the stage. The start position must be known. */
+  /**
+   * The committed offset and its metadata, as the {@link InputPosition} that the stage API exposes.
+   * Call only after the partition has a committed offset or a start position.
+   */
   public InputPosition inputPosition() {
     if (inputPosition == null) {
       inputPosition = inputPosition(group, partition, stateOffset(), metadata);
@@ -90,7 +105,10 @@ public final class GroupOffset {
     return inputPosition;
   }
 
-  /** Describes a committed offset to its stage. */
+  /**
+   * Converts a committed offset and its metadata to the {@link InputPosition} that the stage API
+   * exposes.
+   */
   public static InputPosition inputPosition(
       String group, Partition partition, long offset, OffsetMetadata metadata) {
     return new InputPosition(
@@ -106,7 +124,7 @@ public final class GroupOffset {
         metadata.lookBackFrom());
   }
 
-  /** The committed offset with its metadata unchanged. */
+  /** The committed offset with its current metadata, for committing it again unchanged. */
   CommittedOffset stored() {
     return new CommittedOffset(committed, metadata.encoded());
   }
@@ -117,15 +135,19 @@ public final class GroupOffset {
   }
 
   /**
-   * Whether Kafka's offset is lower than the one that this worker knows to be committed.
+   * Whether the offset that this worker knows to be committed is higher than {@code inKafka}, which
+   * means that Kafka's offset has moved back.
    *
-   * @param inKafka null if the group has no offset
+   * @param inKafka the offset that Kafka now returns for the group, or null if there is none
    */
   public boolean isAheadOf(CommittedOffset inKafka) {
     return committed != null && inKafka != null && inKafka.position().offset() < committed.offset();
   }
 
-  /** An offset that differs from the committed one only in its position and its crash mark. */
+  /**
+   * Builds an offset to commit at {@code position}. It has the current metadata, with the crash
+   * mark replaced by {@code mark}.
+   */
   CommittedOffset with(Position position, CrashMark mark) {
     return new CommittedOffset(position, metadata.with(mark).encoded());
   }

@@ -6,14 +6,15 @@ import java.time.Duration;
 public enum Intake {
   ALL,
   /**
-   * Only records that precede records that have already started. The worker is about to leave, and
-   * could not otherwise commit the later records.
+   * Only records that later records of their partition have overtaken. A worker that is about to
+   * leave processes these, because it could not otherwise commit the results of the later records.
    */
   GAPS,
   NONE;
 
   /**
-   * The intake of a leaving worker. The last third of the timeout is reserved for running calls and
+   * Returns which records a worker that must leave its group by {@code deadline} can still start.
+   * None start in the last third of {@code timeout}, which is reserved for the running calls and
    * the commit.
    */
   public static Intake whileLeaving(Duration timeout, long deadline, long now) {

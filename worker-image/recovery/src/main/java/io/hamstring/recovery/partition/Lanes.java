@@ -25,7 +25,8 @@ final class Lanes {
 
   /**
    * The lower bound for {@link #maxFailing}. With a lower limit, a few consecutive poison records
-   * would block the records whose success proves that there is no outage.
+   * would stop all later records. The worker could then not rule out an outage, because that
+   * requires another record to succeed.
    */
   private static final int MIN_FAILING_LIMIT = 16;
 
@@ -196,7 +197,8 @@ final class Lanes {
     call.outcome = outcome;
     call.outcomeBytes = bytes;
     outcomeBytes += bytes;
-    // A call other than the first finishes with a failure only if its record is at fault.
+    // Track the calls that may indicate an outage. A failed call that is not the first is excluded,
+    // because it only finishes here if its record is known to be at fault.
     if (call.hasResult() || !isFirst(call)) {
       failing.remove(call);
     } else {
@@ -221,8 +223,9 @@ final class Lanes {
   }
 
   /**
-   * Up to {@code limit} leading calls that have a result; or else the first call if it failed; or
-   * else an empty list.
+   * Returns the finished calls at the head of the queue: up to {@code limit} consecutive calls that
+   * have a result. If the first call has failed, returns only that call. Empty if the first call
+   * has not finished.
    */
   List<Call> finished(int limit) {
     var finished = new ArrayList<Call>();

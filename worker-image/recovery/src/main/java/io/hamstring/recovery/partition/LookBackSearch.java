@@ -12,8 +12,8 @@ import java.util.ArrayDeque;
 public final class LookBackSearch {
 
   /**
-   * The initial range per wanted record, which suffices even if each record has its own transaction
-   * marker.
+   * The search first reads this many offsets per wanted record, which suffices even if each record
+   * is followed by a transaction marker.
    */
   private static final int FIRST_OFFSETS_PER_RECORD = 2;
 
@@ -38,7 +38,10 @@ public final class LookBackSearch {
     readFrom(end - (long) FIRST_OFFSETS_PER_RECORD * wanted, consumer);
   }
 
-  /** Looks at the fetched records. Returns whether the replay has started. */
+  /**
+   * Continues the search with the records fetched so far. Returns true once the first record of the
+   * look-back is found and the replay has started.
+   */
   public boolean advance(ConsumerClient consumer) {
     if (from == floor && end - floor <= wanted) {
       partition.startReplay();

@@ -51,7 +51,8 @@ final class OrderedOutcomes {
     if (queue.size() < queued) {
       lanes.removeFirst(calls.size());
     } else if (!partition.series.hasRoomFor(1) && partition.isBlockedAt(first.firstRecord())) {
-      // Discard the later rejections, which have the same cause and must not persist once it is
+      // The partition is blocked at onPoison.maxConsecutive. Drop the outcomes of the later
+      // records: their rejections have the same cause, and must not be applied after that cause is
       // fixed.
       partition.dropCalls();
     } else if (calls.size() == 1) {
@@ -75,8 +76,8 @@ final class OrderedOutcomes {
   }
 
   /**
-   * Delivers the outcome of the first queued records, stopping at the first part that the handler
-   * does not accept.
+   * Passes the outcome of the first queued records to {@code handler}, part by part. Stops if the
+   * handler leaves the records of a part in the queue.
    */
   private void accept(
       Call first, CallOutcome outcome, long startedAt, OutcomeHandler handler, long now) {

@@ -71,7 +71,7 @@ final class PartitionLifecycle {
     return waits.isEmpty() ? null : waits.values().iterator().next();
   }
 
-  /** Whether the partition is waiting for something that no stage call can resolve. */
+  /** Whether an active wait prevents all stage calls; see {@link WaitSource#stopsCalls}. */
   boolean isStopped() {
     return isStopped;
   }

@@ -44,11 +44,15 @@ final class PartitionSeeker {
   private final Map<PartitionState, Long> outOfRange = new HashMap<>();
 
   /**
-   * Log ends reported below a partition's position, kept until a verified log end has been applied.
+   * The log ends that a broker reported below a partition's position. Each is kept until a verified
+   * log end has been applied.
    */
   private final Map<PartitionState, LogEnd> suspectEnds = new HashMap<>();
 
-  /** Partitions whose consumer may still report a truncation based on another client's epoch. */
+  /**
+   * The partitions whose committed leader epoch does not belong to this log, for example because
+   * another client committed it. The consumer may report a false truncation for them.
+   */
   private final Set<PartitionState> foreignEpochs = new HashSet<>();
 
   /**
@@ -106,8 +110,9 @@ final class PartitionSeeker {
   }
 
   /**
-   * Whether the consumer ignores a leader and must be replaced. False while a new consumer would
-   * read the same high epoch from the committed offset.
+   * Whether the consumer must be replaced, because it ignores a partition's leader after seeing a
+   * higher leader epoch. If that epoch came from the committed offset, the result is false until
+   * this worker has committed again, because a new consumer would read the same epoch.
    */
   boolean mustReplaceConsumer() {
     ignoredLeaders.keySet().removeIf(state -> !partitions.all().contains(state));
@@ -120,12 +125,13 @@ final class PartitionSeeker {
   }
 
   /**
-   * Records an out-of-range position, and returns whether it is new, in which case the responses to
-   * earlier requests do not cover it.
+   * Records that the consumer's position is out of range. Returns true if this is new information,
+   * which the responses to earlier offset requests do not cover.
    */
   boolean positionLost(ConsumerClient consumer, PartitionState state, long offset) {
     if (foreignEpochs.remove(state) && offset < state.position().offset()) {
-      // After the seek, the consumer reports the truncation again if it is real.
+      // The truncation may be false, because the committed leader epoch is not from this log. Seek
+      // to the current position; the consumer reports a real truncation again.
       consumer.seek(state.partition, state.position());
       return false;
     }
@@ -198,9 +204,9 @@ final class PartitionSeeker {
   }
 
   /**
-   * Whether the consumer's polls may request other offsets than the confirmation does. A classic
-   * consumer keeps only one such request, so they displace each other until the partitions are
-   * parked.
+   * Whether the consumer's polls may request the committed offsets of other partitions than the
+   * {@link OffsetConfirmation} does. A classic consumer keeps only one such request. The two
+   * requests then displace each other until {@link #park} has given the partitions a position.
    */
   boolean competesWithPolls(OffsetSnapshot snapshot) {
     return partitions.all().stream()
@@ -328,7 +334,10 @@ final class PartitionSeeker {
     return change;
   }
 
-  /** The snapshot to act on; empty while a log end or epoch below {@code reached} is unverified. */
+  /**
+   * Returns the snapshot with a trustworthy log end for the partition. Empty if the reported log
+   * end or leader epoch is below {@code reached} and other brokers have not verified that yet.
+   */
   private Optional<OffsetSnapshot> withVerifiedEnd(
       PartitionState state, Position reached, Response response) {
     var snapshot = response.snapshot();

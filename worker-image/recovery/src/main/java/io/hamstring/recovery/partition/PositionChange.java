@@ -14,7 +14,10 @@ import java.util.Optional;
  */
 record PositionChange(Kind kind, long from, Position to) {
 
-  /** Describes the lost records; empty if the move is not reported as a failure. */
+  /**
+   * Describes which records this move may have lost. Empty for the kinds of move that are not
+   * reported as a failure, such as the first start of a new group.
+   */
   Optional<String> describeLoss(Partition partition) {
     var moved = partition + " continues at offset " + to.offset() + " instead of " + from + ": ";
     return switch (kind) {

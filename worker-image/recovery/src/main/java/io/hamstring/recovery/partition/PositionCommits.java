@@ -40,7 +40,10 @@ public final class PositionCommits {
     this.crashTracker = crashTracker;
   }
 
-  /** Resumes at the committed offset, in a log whose readable records end before {@code end}. */
+  /**
+   * Notes whether there are records to fetch when the partition resumes at its committed offset.
+   * The readable records of the log end before {@code end}.
+   */
   void continueUpTo(long end) {
     startNotCommitted = end > offset.committed().offset();
   }
@@ -72,8 +75,10 @@ public final class PositionCommits {
   }
 
   /**
-   * The offset to commit without a batch: a start position, metadata that must be stored before
-   * processing starts, a position that changed without records, or a refresh.
+   * Returns the offset that must be committed although no batch was processed, if any. This can be
+   * a new partition's start position, or a position that advanced without records. It can also be
+   * the unchanged offset, to store new metadata, to accompany a changelog write, or to keep the
+   * offset from expiring.
    */
   public Optional<CommittedOffset> offsetToCommit() {
     if (crashTracker.mustWithdrawAttempt()) {
@@ -88,7 +93,11 @@ public final class PositionCommits {
     return changed.isEmpty() && refreshDue ? Optional.of(offset.stored()) : changed;
   }
 
-  /** Whether the end of a crash suspect's attempt must be committed before any output. */
+  /**
+   * Whether the worker has survived an attempt on a record suspected of crashing it, and has yet to
+   * commit that fact. This commit must precede the record's output, whose write can fail for other
+   * reasons.
+   */
   public boolean mustWithdrawAttempt() {
     return crashTracker.mustWithdrawAttempt();
   }
@@ -107,11 +116,11 @@ public final class PositionCommits {
   }
 
   /**
-   * Recommits the offset to keep it from expiring. The commit is deferred if Kafka's offset is
-   * behind the store's, because the changelog may have been truncated as well and a commit would
-   * hide that.
+   * Requests that the offset be committed again, to keep it from expiring. For a partition with a
+   * changelog, the commit is deferred if Kafka's offset has moved back. The changelog may then have
+   * been truncated too, and a commit would hide that.
    *
-   * @param inKafka null if the group has no offset
+   * @param inKafka the offset that Kafka now returns for the group, or null if there is none
    */
   void refresh(CommittedOffset inKafka) {
     isRefreshDeferred = partition.checkpoint.tail().isPresent() && offset.isAheadOf(inKafka);
@@ -132,8 +141,8 @@ public final class PositionCommits {
   private Optional<CommittedOffset> changedOffset() {
     var start = offset.uncommittedStart();
     if (start.isPresent()) {
-      // Commit the start position even if the state is blocked, because a later start could resolve
-      // to a higher offset.
+      // Commit the start position even if a state problem blocks the partition. Otherwise a later
+      // start could resolve to a higher offset and skip records.
       return partition.hasState() || partition.isStoppedByState()
           ? Optional.of(offset.with(start.get(), crashTracker.startMark()))
           : Optional.empty();
@@ -163,9 +172,14 @@ public final class PositionCommits {
   }
 
   /**
-   * Whether the processed batches must be committed immediately, because the partition is newly
-   * assigned, is draining, had dead letters rejected by Kafka, or has reached its limit of
-   * uncommitted records.
+   * Whether the processed batches must be committed immediately. This is the case if the partition:
+   *
+   * <ul>
+   *   <li>has not committed a batch since it was assigned,
+   *   <li>is draining,
+   *   <li>had dead letters rejected by Kafka, or
+   *   <li>has reached its limit of uncommitted records.
+   * </ul>
    */
   public boolean awaitsCommitOfBatches() {
     return partition.load().hasUncommittedBatches()
@@ -180,11 +194,13 @@ public final class PositionCommits {
   }
 
   /**
-   * The offset to commit before the partition is revoked, so that the next owner does not assume a
-   * crash. A partition without a backlog is handed over without this commit, because the next owner
-   * stops suspecting a crash after those few records.
+   * Returns the offset to commit before the partition is revoked. Its metadata marks a clean
+   * handover, so that the next owner does not assume a crash. The commit is skipped for a partition
+   * without a backlog. The next owner then does assume a crash, but only until it has processed the
+   * few remaining records.
    *
-   * @param leavesGroup whether the group may become empty, so that old offsets expire
+   * @param leavesGroup whether the worker is leaving its group. The offset is then committed even
+   *     without a backlog, because old offsets can expire in an empty group.
    */
   public Optional<CommittedOffset> offsetToCommitOnRevocation(boolean leavesGroup) {
     boolean hasBacklog =

@@ -68,9 +68,10 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
   }
 
   /**
-   * The partitions whose committed offsets determine where this partition starts. Existing records
-   * can be skipped only if the group has no offsets at all, which is confirmed on the topic's first
-   * partition.
+   * Returns the partitions whose committed offsets determine where {@code partition} starts.
+   * Besides the partition itself, this can include partition 0 of the topic. A reset policy other
+   * than {@code earliest} skips existing records only if the group has no offsets for the topic,
+   * and partition 0 is used to confirm that.
    */
   Set<Partition> dependsOn(Partition partition, OffsetSnapshot snapshot) {
     boolean maySkipRecords =
@@ -113,8 +114,8 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
           ? Optional.empty()
           : Optional.of(new PositionChange(Kind.RECORDS_DELETED, from, Position.at(to)));
     }
-    // Use the next leader epoch to show that this position is newer than the outdated one, despite
-    // its lower offset.
+    // If the logs diverge, give the new position the next leader epoch. This marks it as newer than
+    // the outdated position, although its offset is lower.
     boolean isDivergence = to == lostPosition && hasLaterLeader(partition, snapshot, fetched);
     var position = isDivergence ? new Position(to, fetched.leaderEpoch() + 1) : Position.at(to);
     return Optional.of(new PositionChange(Kind.LOG_TRUNCATED, from, position));
@@ -131,8 +132,9 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
     var truncation =
         intoRange(partition, snapshot, position, unchanged)
             .filter(change -> change.to().offset() < offset);
-    // A look-back seeks, which skips the consumer's truncation check. Only fetched records prove
-    // that the position has been validated.
+    // A look-back seeks to earlier records, which bypasses the consumer's truncation check. The
+    // committed position must therefore be validated first, unless the consumer has already fetched
+    // from it.
     boolean mayHideTruncation =
         hasLookBack && !local.hasFetched() && snapshot.ranges().get(partition).end() > offset;
     if (leaderKnows
@@ -177,7 +179,8 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
     var start = Position.at(startsAtBeginning ? range.start() : range.end());
     PositionChange change;
     if (local.formerOffset().isPresent()) {
-      // An offset that was committed once proves that all records before it were processed.
+      // The group's offset has vanished, but this worker saw it committed earlier. Resume there,
+      // because all records before it were processed.
       long former = local.formerOffset().get();
       change = new PositionChange(Kind.OFFSET_VANISHED, former, Position.at(range.nearest(former)));
     } else if (startsAtBeginning && start.offset() > 0) {
@@ -189,7 +192,10 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
         change, OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), count));
   }
 
-  /** How many partitions the topic had when the group first started, if it started before. */
+  /**
+   * The number of partitions that the topic had when the group first read it. Empty if the group
+   * has no offsets for the topic.
+   */
   private static OptionalInt initialPartitionCount(OffsetSnapshot snapshot, String topic) {
     var committed = new TreeMap<Partition, CommittedOffset>(snapshot.committed());
     committed.keySet().removeIf(sibling -> !sibling.topic().equals(topic));

@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A partition's in-memory state, and its copy in Kafka from which the next owner restores it: the
- * changelog content and part of the offset metadata. Read-only for other packages. Used by the loop
- * thread only.
+ * Holds a partition's in-memory state, and tracks what Kafka stores about that state: the changelog
+ * content and the state keys of the offset metadata. The partition's next owner restores the state
+ * from these two. Read-only for other packages. Used by the loop thread only.
  */
 public final class StateCheckpoint {
 
@@ -101,7 +101,10 @@ public final class StateCheckpoint {
     latestState = committedState;
   }
 
-  /** Shrinks a store unless its changelog is behind or being written. Returns the freed bytes. */
+  /**
+   * Applies {@code shrink} to the committed store, and returns the freed bytes. Does nothing while
+   * the changelog differs from the store or is being written.
+   */
   long shrink(UnaryOperator<StateSnapshot> shrink) {
     if (!(committedState instanceof StateSnapshot store)
         || writing
@@ -130,8 +133,8 @@ public final class StateCheckpoint {
     var metadata = OffsetMetadata.parse(committed.metadata());
     if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
       found = FoundState.of(committed.position().offset(), committed.metadata());
-      // Preserve the fact that there was no offset, in case this owner also loses the partition
-      // before reading the changelog.
+      // The metadata shows that an earlier owner found no committed offset. Keep that fact in this
+      // worker's commits, in case it too loses the partition before reading the changelog.
       isInDoubt |= found.offset() < 0;
       unprovenWriter = ReplayMetadata.unprovenWriterIn(committed.metadata());
       long afterPoison =
@@ -173,10 +176,10 @@ public final class StateCheckpoint {
   }
 
   /**
-   * Whether a changelog was written for an earlier topic with the input's name.
+   * Whether the input topic was recreated since the changelog was last written.
    *
-   * @param loggedTag the {@link ChangelogUpdate#INPUT_TAG} of its last record. Earlier releases
-   *     write no tag, in which case a missing offset is the only indication.
+   * @param loggedTag the {@link ChangelogUpdate#INPUT_TAG} of the changelog's last record. Earlier
+   *     releases write no tag, in which case a missing offset is the only indication.
    */
   public boolean isInputRecreated(byte[] loggedTag) {
     return loggedTag == null || inputTag == null
@@ -189,8 +192,8 @@ public final class StateCheckpoint {
   }
 
   /**
-   * The version that was meant to replace this worker's version, if it wrote this partition's state
-   * during its canary trial.
+   * Returns the newer version that wrote this partition's state during its canary trial. Empty
+   * unless this worker runs the proven version that the canary was meant to replace.
    */
   public Optional<String> unprovenSuccessor() {
     return unprovenWriter
@@ -198,7 +201,10 @@ public final class StateCheckpoint {
         .map(WorkerVersion::own);
   }
 
-  /** The limits of a look-back, with the floor raised to the log start offset. */
+  /**
+   * The records that a look-back must skip. The lowest offset to replay is raised to the log start
+   * offset.
+   */
   public ReplayLimits replayLimits() {
     return new ReplayLimits(Math.max(logStart, replayLimits.floor()), replayLimits.skipped());
   }
@@ -228,8 +234,8 @@ public final class StateCheckpoint {
   }
 
   /**
-   * Whether the changelog must be rewritten before a batch can advance the offset. A look-back
-   * stage can rebuild its store without the changelog, so it never waits.
+   * Whether the changelog must be rewritten from memory before the next batch can be committed.
+   * Always false for a stage with a look-back, which can rebuild its store without the changelog.
    */
   public boolean awaitsRewrite() {
     return hasStoppedLogging && !storesReplayLimits && (logged == null || mustCatchUp());
@@ -294,7 +300,10 @@ public final class StateCheckpoint {
     return caughtUp && logged != null ? tail.nextKeyToCopy(logged, limits) : Optional.empty();
   }
 
-  /** An empty update, for a transaction that only writes part of a store copy. */
+  /**
+   * An update without state changes, for a transaction that only writes part of a full copy of the
+   * store.
+   */
   public ChangelogUpdate updateWithoutChanges() {
     return new ChangelogUpdate(partition, inputTag, changelogTopic, logged, logged);
   }
@@ -326,9 +335,9 @@ public final class StateCheckpoint {
   }
 
   /**
-   * The state whose checksum a commit without a batch stores. If the changelog still contains
-   * expired entries that were removed from the committed state, the checksum reflects only the
-   * tombstones written so far.
+   * Returns the state whose checksum is stored in an offset-only commit. After a restore, the
+   * changelog can still contain expired entries that the committed state lacks. In that case the
+   * result is the changelog's content, with only the tombstones written so far applied.
    *
    * @param isUpdated whether the commit includes the update from {@link #stepTo}
    */
@@ -347,7 +356,8 @@ public final class StateCheckpoint {
   }
 
   /**
-   * Adds the metadata that belongs to {@code state}.
+   * Returns {@code offset} with the metadata that the next owner requires to restore {@code state},
+   * such as its checksum.
    *
    * @param state null until the state is restored, in which case the previous owner's metadata is
    *     preserved
@@ -373,15 +383,16 @@ public final class StateCheckpoint {
     return new CommittedOffset(offset.position(), metadata);
   }
 
-  /** Whether this is the state that was committed with the mark's offset. */
+  /** Whether {@code state} is a store with the checksum recorded in {@code mark}. */
   public static boolean matches(StateMark mark, Object state) {
     return state instanceof StateSnapshot snapshot
         && snapshot.totals().checksum() == mark.checksum();
   }
 
   /**
-   * Records in the metadata that a version on trial changed the state. This is committed atomically
-   * with the state, so a crash cannot separate the two.
+   * Adds this worker's version to the metadata if the version is in a canary trial and has changed
+   * the state. The metadata is committed in the same transaction as the state, so a crash cannot
+   * separate the two.
    */
   private String withWriter(String metadata, StateSnapshot state) {
     var writer = version.get();

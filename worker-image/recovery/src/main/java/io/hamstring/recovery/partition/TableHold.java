@@ -16,12 +16,14 @@ public final class TableHold {
     this.queue = queue;
   }
 
-  /** Also holds back the records from this offset on. */
+  /**
+   * Holds back the records from {@code offset} on, in addition to any that are already held back.
+   */
   public void holdFrom(long offset) {
     end = Math.min(end, offset);
   }
 
-  /** Holds back exactly the records from this offset on. */
+  /** Releases the records before {@code offset}, and holds back all others. */
   public void admitBefore(long offset) {
     end = offset;
   }

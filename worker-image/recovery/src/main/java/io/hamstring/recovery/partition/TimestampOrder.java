@@ -12,33 +12,42 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Merges the partitions by the timestamps of their records, so that a backlog leaves the worker in
- * about the order in which it was produced. Used by the loop thread only.
+ * Orders the stage calls of a worker's partitions by record timestamp, so that a backlog is
+ * processed in about the order in which it was produced. Used by the loop thread only.
  *
- * <p>Partitions wait for another partition that may have older records, but only briefly and only
- * once, so a blocked partition or wrong timestamps cannot stall the stage.
+ * <p>If one partition may have older records that are not ready yet, the other partitions wait for
+ * it. They wait for at most 500 ms, and not again until that partition has caught up. A blocked
+ * partition or wrong timestamps therefore cannot stall the stage. Only the wait for records that
+ * are held back for a lookup table has no time limit.
  */
 final class TimestampOrder {
 
   private static final long MAX_WAIT = Duration.ofMillis(500).toNanos();
 
   /**
-   * A partition whose records are always the newest still processes one record at this interval.
+   * The longest time in nanoseconds that a ready partition is passed over. It then processes one
+   * record, even if other partitions have older records.
    */
   private static final long MAX_WITHOUT_TURN = Duration.ofSeconds(5).toNanos();
 
-  /** A poll that returns fewer records indicates that there is no backlog. */
+  /**
+   * A poll that returns at least this many records indicates a backlog. The partitions' lag is
+   * queried only after such a poll.
+   */
   private static final int RECORDS_OF_BACKLOG = 200;
 
   /**
-   * A batch can overtake this many older records of each other partition, so that batches do not
-   * become tiny.
+   * How far a batch can deviate from timestamp order: it can overtake this many older records of
+   * each other partition. Strict order would make the batches tiny.
    */
   private static final int MAX_PASSED_RECORDS = 50;
 
   private final Map<Partition, Progress> progress = new HashMap<>();
 
-  /** A partition, and the largest batch that keeps the order. */
+  /**
+   * The partition to process next, and the number of records that its batch can contain while
+   * staying in approximate timestamp order.
+   */
   record Turn(PartitionState partition, int size) {}
 
   private static final class Progress {
@@ -65,13 +74,19 @@ final class TimestampOrder {
     }
     for (var each : partitions) {
       if (each.position() != null && !hasMoreToFetch(each)) {
-        // The lag is unknown until the first response for the partition has arrived.
+        // The lag is unknown until the first fetch response for the partition arrives. Until then,
+        // assume that there is one more record to fetch.
         progressOf(each).end = each.position().offset() + lag.apply(each.partition).orElse(1);
       }
     }
   }
 
-  /** The partition with the oldest record; empty if none is due or an older record may follow. */
+  /**
+   * Chooses the partition with the oldest queued record, among those that pass {@code isDue}. Empty
+   * if no partition passes, or while the worker waits for a partition that may have older records.
+   *
+   * @param size the maximum number of records in the batch
+   */
   Optional<Turn> next(
       Collection<PartitionState> partitions, Predicate<PartitionState> isDue, int size, long now) {
     PartitionState oldest = null;
@@ -95,7 +110,8 @@ final class TimestampOrder {
     for (var each : partitions) {
       var known = progressOf(each);
       if (each.tableHold.holdsFirstRecord() && mayHaveOlder(each, time)) {
-        // A lookup table delays all partitions alike, so this wait has no time limit.
+        // This partition may have older records, but they are held back for a lookup table. Wait
+        // without a time limit, because a lookup table delays all partitions alike.
         mustWait = true;
       } else if (mayHaveOlder(each, time)) {
         known.awaitedSince = OptionalLong.of(known.awaitedSince.orElse(now));
@@ -126,7 +142,9 @@ final class TimestampOrder {
     long limit = Long.MAX_VALUE;
     for (var each : partitions) {
       boolean isLong = each.load().queued() >= MAX_PASSED_RECORDS;
-      // Ignore partitions with older records, because the wait for them has already expired.
+      // End the batch before it overtakes too many records of another partition. Partitions whose
+      // first record is older than the chosen one are ignored, because the time limit for waiting
+      // on them has expired.
       if (each != chosen
           && each.load().queued() > 0
           && (isLong || hasMoreToFetch(each))

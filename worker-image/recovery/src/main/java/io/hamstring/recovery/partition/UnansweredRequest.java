@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Reports which request the new partitions are waiting for, and for how long. Used by the loop
- * thread only.
+ * Reports which broker request the newly assigned partitions are waiting for, and for how long.
+ * Used by the loop thread only.
  */
 final class UnansweredRequest {
 

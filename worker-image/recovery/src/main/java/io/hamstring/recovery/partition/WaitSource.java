@@ -4,7 +4,10 @@ package io.hamstring.recovery.partition;
 enum WaitSource {
   /** The partition's start offset is not known yet. */
   OFFSET(true),
-  /** A stage's own stored offset may be beyond the log end, which is not verified yet. */
+  /**
+   * The offset that the stage has stored in its database may be beyond the log end, and the log end
+   * has not been verified yet.
+   */
   STORED_OFFSET(true),
   DEAD_LETTER_TOPIC(true),
   /** The partition's state cannot be read, written or enlarged, or requires a user's decision. */
@@ -14,7 +17,10 @@ enum WaitSource {
   /** Something that the stage calls is unavailable. The worker reports it for all partitions. */
   SERVICE(false);
 
-  /** Whether the wait stops all calls. Otherwise, one call at a time is retried after a delay. */
+  /**
+   * Whether this kind of wait stops all calls of the partition. If false, one call at a time is
+   * retried after a delay.
+   */
   final boolean stopsCalls;
 
   WaitSource(boolean stopsCalls) {
