@@ -26,7 +26,7 @@ public interface ChangelogReader {
    * A changelog topic that the worker is authorized to use.
    *
    * @param id the topic ID, or empty if the brokers report none
-   * @param maxRecordBytes the size of the largest record that the worker can write to it
+   * @param maxRecordBytes the size of the largest record that the worker can write to the topic
    * @param settingsProblem how the topic's configuration can corrupt the state, with the remedy, or
    *     null
    */
@@ -40,14 +40,14 @@ public interface ChangelogReader {
   record Entry(long offset, StateSnapshot.Change change, byte[] inputTag) {}
 
   /**
-   * Where the read of a partition begins.
+   * The offset at which to start reading a partition, and the callback for its records.
    *
    * @param receiver receives the committed records until it returns false
    */
   record Cursor(long from, Predicate<Entry> receiver) {}
 
   /**
-   * How far a call has read.
+   * How far a call of {@link ChangelogReader#read} has read one partition.
    *
    * @param position where the next call continues; the high watermark if the cursor was beyond it
    */
@@ -82,11 +82,12 @@ public interface ChangelogReader {
   Map<Partition, LogEnd> logEnds(Set<Partition> changelogs);
 
   /**
-   * Reads log ends from the current leaders, after comparing the leader epochs that the brokers
-   * report. This opens new connections, so use it only when a log seems too short. Later calls look
-   * up the leaders again.
+   * Reads each log end from the partition's current leader, which is identified by comparing the
+   * leader epochs that the brokers report. This opens new connections, so use it only when a log
+   * seems too short. Later calls look up the leaders again.
    *
-   * @return no entry for a partition that could not be verified; it never throws
+   * @return the verified log ends. A partition that could not be verified is omitted instead of
+   *     causing an exception.
    */
   Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> changelogs);
 
@@ -96,7 +97,8 @@ public interface ChangelogReader {
    * it. Returns within a few seconds, and soon after the first partition is complete, so that a
    * restored partition does not wait for the others.
    *
-   * @param othersWait whether to return early because more partitions are waiting to be read
+   * @param othersWait returns true if more partitions are waiting to be read, which ends this call
+   *     early
    * @throws KafkaCallException if a failure cannot be attributed to a partition
    */
   Map<Partition, Read> read(Map<Partition, Cursor> cursors, BooleanSupplier othersWait);

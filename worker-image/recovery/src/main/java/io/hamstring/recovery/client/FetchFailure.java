@@ -1,4 +1,7 @@
 package io.hamstring.recovery.client;
 
-/** The client cannot read the records from this offset on, although they may be intact. */
+/**
+ * A failed fetch. The consumer cannot read the partition from {@code offset} on, although the
+ * records may be intact.
+ */
 public record FetchFailure(long offset, String reason) {}

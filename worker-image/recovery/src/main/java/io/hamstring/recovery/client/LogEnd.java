@@ -11,8 +11,9 @@ import io.hamstring.stage.Partition;
 public record LogEnd(long offset, int leaderEpoch) {
 
   /**
-   * Combines this response with a later one. Only a higher epoch proves that this response was
-   * stale. Otherwise the lower offset counts, because new records can hide a truncation.
+   * Chooses between this log end and one that was reported later. If {@code later} has a higher
+   * leader epoch, this log end was stale and {@code later} is returned. Otherwise the lower offset
+   * wins, because new records can hide a truncation.
    */
   public LogEnd followedBy(LogEnd later) {
     return later.leaderEpoch > leaderEpoch || later.offset < offset ? later : this;

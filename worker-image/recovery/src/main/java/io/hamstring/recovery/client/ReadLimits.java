@@ -5,10 +5,12 @@ import java.time.Duration;
 /**
  * The time limits of {@link ConsumerClient#readOffsets}.
  *
- * @param timeout for the topics and committed offsets, without which the read fails
- * @param leaderWait how long the read waits for partition leaders, or longer if all brokers are
- *     slow. A partition whose leader needs more time is left out, and its request continues
- * @param maxAge the read may use a leader's late response if its request is at most this old
+ * @param timeout how long to wait for the topic metadata and the committed offsets before the read
+ *     fails
+ * @param leaderWait how long to wait for the partition leaders; extended if all brokers are slow. A
+ *     partition whose leader takes longer is omitted from the result, but its request keeps
+ *     running.
+ * @param maxAge the maximum age of an earlier read's request whose late response this read can use
  */
 public record ReadLimits(Duration timeout, Duration leaderWait, Duration maxAge) {
 

@@ -46,8 +46,9 @@ public interface TableClient {
   Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions);
 
   /**
-   * Continues to read with {@code read_committed}. A new partition is read from its beginning.
-   * Returns as soon as a position changes, after {@link #wakeUp}, or after a few seconds.
+   * Reads the next records with {@code read_committed}. A partition that was not read before starts
+   * at its beginning. Returns as soon as a position changes, after {@link #wakeUp}, or after a few
+   * seconds.
    */
   Read read(String topicId, Set<Partition> partitions);
 

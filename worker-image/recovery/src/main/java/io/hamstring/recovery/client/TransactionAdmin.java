@@ -38,7 +38,10 @@ public interface TransactionAdmin {
   enum BrokerKind {
     /** Not Apache Kafka with KRaft, so no broker of its cluster loses markers. */
     OTHER,
-    /** This broker predates the bug, but other brokers may have been upgraded. */
+    /**
+     * This broker's release predates the bug. Other brokers in the cluster may already run an
+     * affected release.
+     */
     OLDER,
     AFFECTED
   }
@@ -61,21 +64,23 @@ public interface TransactionAdmin {
   /**
    * Whether every broker in the cluster responds and is {@link BrokerKind#OLDER}.
    *
-   * @param written partitions whose replicas are also checked if the cluster does not list offline
-   *     brokers
+   * @param written the partitions that the producer has written to. If the cluster does not list
+   *     its offline brokers, the replicas of these partitions are checked as well.
    */
   boolean areAllBrokersOlder(Set<Partition> written);
 
   /**
    * The known leader epochs of these topics and of the worker's output topics. They are read from
-   * the transaction coordinator, because its view determines whether a marker is skipped.
+   * the transaction coordinator's broker, because that broker skips a transaction marker if its own
+   * metadata shows no leader.
    *
    * @param timeout null for the default timeout
    */
   Map<Partition, LeaderEpoch> leaderEpochs(Set<String> topics, Duration timeout);
 
   /**
-   * Why {@link #writeMarkers} must not be called, with the remedy. Does not contact the brokers.
+   * Returns the reason and the remedy if this worker cannot use {@link #writeMarkers}, or empty if
+   * it can. Does not contact the brokers.
    */
   Optional<String> whyNoMarkers();
 

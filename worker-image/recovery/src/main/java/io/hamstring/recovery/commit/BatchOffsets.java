@@ -46,7 +46,10 @@ record BatchOffsets(AssignedPartitions partitions) {
     return true;
   }
 
-  /** Whether the batch has dead letters that were part of a transaction that Kafka rejected. */
+  /**
+   * Whether the batch must be committed in a transaction of its own. This applies to a batch with
+   * dead letters after Kafka has rejected a transaction that contained them.
+   */
   boolean needsOwnTransaction(ProcessedBatch batch) {
     long offset = batch.inFlight().firstRecord().offset();
     return batch.hasPoisonRecord()
@@ -57,8 +60,9 @@ record BatchOffsets(AssignedPartitions partitions) {
   }
 
   /**
-   * The offset to commit after a batch. It replaces the offset of the partition's previous batch in
-   * the transaction, and must therefore carry over that offset's metadata.
+   * Builds the offset to commit after {@code batch}. A transaction commits only one offset per
+   * partition, so the new offset replaces that of the partition's previous batch and carries over
+   * its metadata.
    */
   private CommittedOffset offsetAfter(
       Transaction transaction, PartitionState partition, ProcessedBatch batch) {
@@ -100,7 +104,10 @@ record BatchOffsets(AssignedPartitions partitions) {
         isLeftOut ? inFlight.lastOffset() : -1);
   }
 
-  /** The delivered range after a batch that begins at {@code offset}. */
+  /**
+   * Extends the range of delivered offsets, {@code before}, by the records that a batch delivered
+   * to the stage's database. The batch begins at {@code offset}.
+   */
   private static Deliveries deliveriesAfter(
       Deliveries before, long offset, List<RecordWithoutOutput> outcomes) {
     long end =
@@ -120,7 +127,7 @@ record BatchOffsets(AssignedPartitions partitions) {
     return new Deliveries(hasLeftOut ? Deliveries.UNKNOWN : offset, end);
   }
 
-  /** Updates the partitions of a transaction that are still assigned. */
+  /** Passes the outcome of a transaction to each of its partitions that is still assigned. */
   void transactionEnded(Transaction ended, boolean isCommitted) {
     for (var update : ended.updates()) {
       find(ended, update.input())

@@ -28,8 +28,8 @@ final class ChangelogWrites {
   }
 
   /**
-   * Sets the byte budget that all slices share, in addition to each slice's allowance for its
-   * partition's changes.
+   * Sets the byte budget that all slices of this transaction share. On top of this budget, each
+   * slice can copy an amount proportional to its partition's state changes.
    */
   void limitSlicesTo(long bytes) {
     sliceBytes = bytes;

@@ -12,19 +12,23 @@ import java.util.function.Predicate;
  * there is one commit in each {@link GroupCommit#interval}, because a transaction costs a broker
  * about 5 ms of one core whatever its size. Used by the loop thread only.
  *
- * <p>Batches wait outside a transaction for most of that time. An open transaction would hide other
- * workers' outputs in the same partitions from {@code read_committed} consumers, and would delay
- * the next owner after a crash.
+ * <p>For most of the interval, processed batches wait in memory and no transaction is open. An open
+ * transaction would hide other workers' outputs in the same partitions from {@code read_committed}
+ * consumers, and would delay the next owner after a crash.
  */
 final class CommitSchedule {
 
   /**
-   * The minimum time between the end of a transaction and a commit of positions that advanced
-   * without records.
+   * The minimum time in nanoseconds between the end of a transaction and an offset-only commit.
+   * Such a commit is required when a position advances without records, for example past
+   * transaction markers.
    */
   private static final long POSITION_COMMIT_DELAY = Duration.ofMillis(100).toNanos();
 
-  /** A transaction starts this long before its commit, because its first requests are slowest. */
+  /**
+   * A transaction starts this many nanoseconds before its commit is due, because the first requests
+   * of a transaction are the slowest.
+   */
   private static final long PREPARATION = Duration.ofMillis(10).toNanos();
 
   /**
@@ -72,7 +76,8 @@ final class CommitSchedule {
   }
 
   /**
-   * The time until the next commit. A {@code dueAt} more than one interval ahead is uninitialized.
+   * The time until the next commit is due, or 0 if it is due now. If {@code dueAt} is more than one
+   * interval ahead, it has not been initialized, and the result is also 0.
    */
   private long nanosUntilDue(long now) {
     return dueAt - now > interval ? 0 : Math.max(0, dueAt - now);
@@ -84,8 +89,8 @@ final class CommitSchedule {
   }
 
   /**
-   * Whether it is time to commit positions that advanced without records, in a transaction of their
-   * own.
+   * Whether enough time has passed since the last transaction for an offset-only commit of
+   * positions that advanced without records.
    */
   boolean arePositionsDue(long now) {
     return now - lastEndedAt >= Math.max(POSITION_COMMIT_DELAY, interval);
@@ -104,8 +109,8 @@ final class CommitSchedule {
   }
 
   /**
-   * Stops adding batches to the transaction if it has reached {@code maxDelay} or a partition is
-   * waiting for the next transaction, and updates its {@link Linger}.
+   * Closes the open transaction to further batches if it is older than {@code maxDelay}, or if a
+   * partition is waiting for the next transaction. Then updates the transaction's {@link Linger}.
    */
   void update(Transaction open, long now) {
     boolean isOld = now - open.startedAt() >= groupCommit.maxDelay().toNanos();
@@ -127,9 +132,10 @@ final class CommitSchedule {
   }
 
   /**
-   * Schedules the next commit. After an early commit, the interval restarts now; after a slow one,
-   * at least half the interval remains. With a backlog, the full interval applies, because each
-   * commit rewrites the changed state keys.
+   * Schedules the next commit after a transaction has ended. If the transaction committed early,
+   * the interval restarts now. If it was slow, the next commit is still at least half an interval
+   * away. With a backlog, the next commit is a full interval away, because each commit rewrites the
+   * changed state keys.
    */
   void transactionEnded(boolean hasCommittedBatches, long now) {
     lastEndedAt = now;

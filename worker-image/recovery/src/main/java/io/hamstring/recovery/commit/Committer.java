@@ -38,7 +38,10 @@ public final class Committer {
   /** Whether the producer can be used again after an abort. */
   private boolean producerUsable;
 
-  /** The write problems reported by the client factory that opened the producer. */
+  /**
+   * Supplies the current write problems, such as throttling. They come from the client factory that
+   * opened the producer.
+   */
   private Supplier<List<WorkerProblem>> writeProblems = List::of;
 
   /** Runs right after the results of an aborted transaction were queued again. */
@@ -80,8 +83,9 @@ public final class Committer {
   }
 
   /**
-   * Writes any transaction markers that are still missing, which no later worker could do. After
-   * closing the clients, call this method until it returns true.
+   * Writes any transaction markers that are still missing at shutdown, because no later worker can
+   * repair this worker's transactions. After closing the clients, call this method until it returns
+   * true.
    */
   public boolean finish(long now) {
     return markerChecks.finish(now);
@@ -105,7 +109,10 @@ public final class Committer {
             .orElse(null);
   }
 
-  /** Whether the batches of a refused commit may be committed with this membership. */
+  /**
+   * Whether the batches of a commit that the group coordinator refused can be committed again with
+   * {@code membership}.
+   */
   public boolean mayRetryCommit(GroupMembership membership) {
     return transactions.pending.mayRetryCommit(membership);
   }
@@ -184,8 +191,9 @@ public final class Committer {
     } else {
       recoveryTracker.fail(failure);
     }
-    // If the transaction contained part of a store copy, that may have caused the failure, so only
-    // a retry without the copy can count against a record or a partition.
+    // The abort handler may blame a record or a partition. Skip it if the transaction also copied
+    // part of a state store to its changelog, because the copy may have caused the failure. The
+    // retry runs without the copy.
     afterCommitRetry =
         aborted.changelogs.copied().isEmpty()
             ? () -> abortHandler.transactionAborted(aborted, failure)

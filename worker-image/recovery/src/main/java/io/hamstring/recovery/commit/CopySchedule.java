@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides which transactions carry slices, the parts in which a store is copied into its changelog.
- * A copy only speeds up later restores, so it has low priority: slices shrink under a quota and
- * after a slow transaction, and pause after a failed one. Used by the loop thread only.
+ * Decides when state stores are copied to their changelogs. A copy is written in parts, called
+ * slices, which are added to regular transactions. A copy only speeds up later restores, so it has
+ * low priority: slices shrink under a quota and after a slow transaction, and pause after a failed
+ * transaction. Used by the loop thread only.
  *
  * <p>The schedule is kept per worker rather than per partition, because most failures end the
  * partition assignment.
@@ -28,7 +29,7 @@ final class CopySchedule {
   private final LoopContext context;
   private final AssignedPartitions partitions;
 
-  /** The partitions whose last slice has failed. */
+  /** The backoff of each partition whose last slice was in a failed transaction. */
   private final Map<Partition, Pause> pauses = new HashMap<>();
 
   /** Whether a transaction with a slice has failed and nothing has been committed since. */
@@ -105,8 +106,9 @@ final class CopySchedule {
   }
 
   /**
-   * Backs off with jitter, which separates a partition whose slice always fails from the others in
-   * the same transaction.
+   * Returns the next backoff for a partition whose slice failed. The jitter moves the partitions'
+   * retries into different transactions, so that a slice that always fails does not keep failing
+   * the others.
    */
   private Pause pauseAfter(Pause last, long now) {
     long delay = last == null ? FIRST_DELAY : Math.min(MAX_DELAY, last.delay * DELAY_GROWTH);

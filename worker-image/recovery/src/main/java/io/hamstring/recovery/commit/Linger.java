@@ -10,12 +10,15 @@ import java.util.concurrent.Semaphore;
  */
 final class Linger {
 
-  /** How long a batch that is being processed may delay the commit. */
+  /**
+   * How long the commit can be delayed beyond its deadline to include a batch that is still being
+   * processed.
+   */
   private static final long GRACE_NANOS = 2_000_000;
 
   /**
-   * The producer thread commits after this long without a signal, for example if the loop is
-   * blocked.
+   * The longest that the producer thread waits for a signal from the loop thread. It then commits
+   * anyway, so that a blocked loop does not keep the transaction open.
    */
   private static final Duration MAX_WAIT = Duration.ofMillis(25);
 

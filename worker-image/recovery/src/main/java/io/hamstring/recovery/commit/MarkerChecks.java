@@ -9,7 +9,10 @@ import java.util.OptionalLong;
  * periodically and at shutdown. Used by the loop thread only.
  */
 final class MarkerChecks {
-  /** Limits the final check, so that a worker can shut down while Kafka is unavailable. */
+  /**
+   * How long a stopping worker waits for the final marker check. The limit lets the worker shut
+   * down while Kafka is unavailable.
+   */
   private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   private final LoopContext context;
@@ -25,7 +28,10 @@ final class MarkerChecks {
     this.afterCheck = afterCheck;
   }
 
-  /** Records the partition leaders in the background, while the consumer joins its group. */
+  /**
+   * Starts reading the leader epochs of the output partitions on the producer thread, while the
+   * consumer joins its group.
+   */
   void producerOpened() {
     start(writer::noteLeaders);
   }

@@ -151,8 +151,9 @@ public final class PendingBatches {
   }
 
   /**
-   * Whether the aborted batches may be committed with {@code membership}: the group has a new
-   * generation since the refusal, or none of their partitions is assigned any more.
+   * Whether the aborted batches can be retried with {@code membership}. This requires a different
+   * generation or member ID than in the refused commit, unless none of the batches' partitions is
+   * still assigned.
    */
   boolean mayRetryCommit(GroupMembership membership) {
     if (aborted == null) {

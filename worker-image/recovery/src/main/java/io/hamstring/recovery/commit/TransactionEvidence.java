@@ -3,9 +3,9 @@ package io.hamstring.recovery.commit;
 import io.hamstring.recovery.client.TransactionAdmin.Outcome;
 
 /**
- * What a partition's offsets reveal about one producer's transactions, and which transaction marker
- * the partition requires. A marker completes all records that the producer has left open in the
- * partition, whichever transaction they belong to.
+ * Shows whether one producer's transactions are still open in a partition, and decides which commit
+ * or abort marker is missing there. A marker completes all records that the producer has left open
+ * in the partition, whichever transaction they belong to.
  *
  * @param commits the state of the transactions committed before the failed one
  * @param failed the state of the transaction that was aborted, or whose commit got no response
@@ -56,8 +56,9 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
   }
 
   /**
-   * Marks transactions as ended if the partition has kept its leader, because Kafka loses no marker
-   * in that case. A transaction that is visibly open takes precedence.
+   * Returns a copy in which transactions count as ended if the partition has kept its leader,
+   * because Kafka loses no marker in that case. If the offsets show an open transaction, the
+   * evidence is returned unchanged.
    *
    * @param sinceCommit whether the leader is unchanged since before the last committed transaction
    * @param sinceFailed whether the leader is unchanged since before the failed transaction
@@ -73,11 +74,13 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
   private Action afterAbort() {
     return switch (commits) {
       case ENDED -> Action.ABORT;
-      // An abort marker is sent to each partition that received records, and would also have ended
-      // the committed transactions there.
+      // The committed transactions are still open. If the aborted transaction also wrote to this
+      // partition, one marker would end both, so wait. Otherwise a commit marker is safe: had the
+      // aborted transaction reached the partition, its abort marker would have ended the committed
+      // ones.
       case OPEN -> isAcknowledged ? Action.WAIT : Action.COMMIT;
-      // The coordinator had to abort any acknowledged records, so a second abort marker changes
-      // nothing.
+      // If the records were acknowledged, the coordinator had to send an abort marker to this
+      // partition, so a second one does no harm. Otherwise either marker could be wrong, so wait.
       case HIDDEN -> isAcknowledged ? Action.ABORT : Action.WAIT;
     };
   }

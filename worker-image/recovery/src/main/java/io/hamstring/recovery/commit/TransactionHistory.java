@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 final class TransactionHistory {
 
   /**
-   * The number of commits to remember. Consecutive markers are lost only while a stale leader still
-   * accepts records.
+   * The number of commits to remember per partition. A short history suffices, because several
+   * markers in a row are lost only while a stale leader still accepts records.
    */
   private static final int COMMITS_PER_PARTITION = 64;
 
@@ -35,12 +35,15 @@ final class TransactionHistory {
   private Failed failed = Failed.NONE;
 
   /**
-   * The latest commit per partition, including {@code GROUP_OFFSETS}. Its marker also ends all
-   * earlier commits.
+   * The latest commit in each partition, including {@code GROUP_OFFSETS}. The marker of that commit
+   * also ends all earlier transactions in the partition.
    */
   private final Map<Partition, LastCommit> lastCommits = new HashMap<>();
 
-  /** The leader epochs read before the failed transaction, or else before the next one. */
+  /**
+   * The leader epochs as last read between transactions. If a transaction has failed, they were
+   * read before it began.
+   */
   private Map<Partition, LeaderEpoch> leaders = Map.of();
 
   /**
@@ -135,8 +138,9 @@ final class TransactionHistory {
   }
 
   /**
-   * Whether the last stable offset has reached the high watermark seen by the first call since the
-   * last transaction.
+   * Whether {@code read_committed} consumers can read past all records that this producer wrote to
+   * the partition. The first call after a transaction remembers the high watermark, and each call
+   * compares the last stable offset with that value.
    */
   boolean haveReadersPassed(Partition partition, Range range) {
     return range.end() >= uncheckedEnds.merge(partition, range.highWatermark(), Math::min);
@@ -210,16 +214,23 @@ final class TransactionHistory {
             && !visible.metadata().equals(own.metadata()));
   }
 
-  /** Compares leader epochs, because after a truncation the older commit has the higher offset. */
+  /**
+   * Whether the {@code visible} offset has a lower leader epoch than this worker's {@code own}
+   * offset. Offsets alone do not show which commit is older, because after a log truncation the
+   * older commit has the higher offset.
+   */
   private static boolean isOfEarlierLeader(CommittedOffset visible, CommittedOffset own) {
     int epoch = visible.position().leaderEpoch();
     return epoch >= 0 && epoch < own.position().leaderEpoch();
   }
 
   /**
-   * Whether the failed transaction's offsets have a marker. If they were acknowledged, proof for
-   * one partition is enough: a single marker ends all offsets, and a later owner starts only once
-   * its partition's offset is stable.
+   * Whether a marker has ended the offset commits of the failed transaction.
+   *
+   * <p>If the group coordinator acknowledged the offsets, checking one input partition is enough,
+   * because a single marker ends them all. A partition passes the check if its offset is stable. It
+   * also passes if a higher offset is committed, because a later owner starts only from a stable
+   * offset. Without the acknowledgement, the offsets of all input partitions must be stable.
    */
   private boolean haveFailedOffsetsEnded(GroupOffsets group) {
     if (!failed.areOffsetsAcknowledged) {

@@ -31,24 +31,27 @@ import java.util.function.Consumer;
  * make aborted records visible. Used by the producer thread only, except for {@link #obstacle} and
  * {@link #isWriting}.
  *
- * <p>There are two proofs that no marker was lost: each broker is older than 4.3, or the partition
- * has the same leader epoch as before the write. Both epochs come from the coordinator, because its
- * view determines whether a marker is skipped.
+ * <p>No marker was lost if all brokers are older than 4.3, or if the partition has the same leader
+ * epoch as before the write. Both epochs are read from the transaction coordinator's broker,
+ * because that broker skips a marker based on its own metadata.
  */
 final class TransactionMarkers {
 
   /** The timeout for routine checks, which must not delay the next transaction for long. */
   private static final Duration QUICK_CHECK = Duration.ofSeconds(1);
 
-  /** The maximum to which the timeout of routine checks grows with slow brokers. */
+  /**
+   * The upper limit for the timeout of routine checks. The timeout grows from {@link #QUICK_CHECK}
+   * to this value while the brokers are slow.
+   */
   private static final Duration SLOW_CHECK = Duration.ofSeconds(16);
 
   /** The time between two calls of {@link #checkCommits}. */
   static final Duration ROUND = Duration.ofSeconds(5);
 
   /**
-   * The rounds to wait before checking a commit, because a commit returns before its markers are
-   * written.
+   * How many {@link #ROUND} intervals to wait before checking a commit's markers. Kafka
+   * acknowledges a commit before it writes the markers.
    */
   private static final int ROUNDS_FOR_MARKERS = 2;
 
@@ -59,10 +62,16 @@ final class TransactionMarkers {
 
   private TransactionAdmin admin;
 
-  /** Whether the brokers can lose markers, according to the latest response; null if unknown. */
+  /**
+   * The kind of Kafka release that the brokers run, as determined by {@link #askBrokers}. It
+   * decides if the worker has to check for lost markers. Null until a broker has responded.
+   */
   private BrokerKind brokers;
 
-  /** The topics for which {@link #noteLeaders} has succeeded; null if it has to be repeated. */
+  /**
+   * The topics covered by the last {@link #noteLeaders} call. Null if that call failed or none was
+   * made yet, in which case the next periodic check makes the call.
+   */
   private Set<String> notedTopics;
 
   private volatile boolean isWriting;
@@ -134,8 +143,9 @@ final class TransactionMarkers {
   }
 
   /**
-   * Whether the transaction used to write markers may be open. If it timed out, it would abort
-   * committed records.
+   * Whether the worker is writing missing markers, which it does with a transaction of its own.
+   * That transaction must not be left to time out, because its abort would also abort committed
+   * records.
    */
   boolean isWriting() {
     return isWriting;
@@ -214,11 +224,11 @@ final class TransactionMarkers {
   }
 
   /**
-   * Writes the failed transaction's missing markers, and those of committed transactions where
-   * required.
+   * Writes the missing markers of the failed transaction and, where required, of earlier committed
+   * transactions.
    *
-   * @param isProducerClosed whether the producer is closed; if it is open, it has aborted the
-   *     failed transaction
+   * @param isProducerClosed whether the producer is closed. A producer that is still open must
+   *     already have aborted the failed transaction.
    * @throws KafkaCallException if the failed transaction may still be open somewhere
    */
   void end(boolean isProducerClosed) {
@@ -235,8 +245,8 @@ final class TransactionMarkers {
       if (failure != null) {
         learnOutcome();
       }
-      // Broker releases and leader epochs are valid evidence only after the coordinator has sent
-      // its markers.
+      // Wait for the coordinator to send its markers first. Broker releases and leader epochs that
+      // are read earlier do not prove that no marker was lost.
       awaitCompletion(isProducerClosed);
       if (mayLoseMarkers()) {
         check(isProducerClosed);
@@ -266,8 +276,9 @@ final class TransactionMarkers {
   }
 
   /**
-   * Waits until the coordinator has completed the last transaction. Fencing also waits for that,
-   * and blocks delayed requests from a closed producer.
+   * Waits until the coordinator has completed the last transaction. Fences the producer if the
+   * outcome is unknown, or if the producer was closed after a failed transaction. Fencing also
+   * waits for the completion, and makes the brokers reject the producer's delayed requests.
    */
   private void awaitCompletion(boolean isProducerClosed) {
     if ((isProducerClosed && history.hasFailed()) || admin.awaitOutcome() == Outcome.UNKNOWN) {
@@ -292,8 +303,10 @@ final class TransactionMarkers {
   }
 
   /**
-   * Looks for other evidence where a partition's offsets do not show whether its transactions have
-   * ended.
+   * Updates {@code evidence} for the partitions whose offsets do not show whether this producer's
+   * transactions have ended. If the worker can write markers, it checks whether the leader is
+   * unchanged. Otherwise it checks whether the last stable offset has passed the producer's
+   * records.
    */
   private void resolveHidden(
       Map<Partition, TransactionEvidence> evidence, Map<Partition, Range> ranges) {

@@ -28,7 +28,10 @@ public final class TransactionSizeLimit {
    */
   private static final double GROWTH_UNDER_QUOTA = 1.1;
 
-  /** Shrinking continues only while each step cuts the transaction time below this fraction. */
+  /**
+   * Under a quota, the limit shrinks again only if the previous reduction helped: the transaction
+   * must have taken less than this fraction of the earlier duration.
+   */
   private static final double REQUIRED_GAIN = 0.9;
 
   private final GroupCommit configured;
@@ -59,8 +62,8 @@ public final class TransactionSizeLimit {
   }
 
   /**
-   * The maximum records per batch, which is limited because a transaction cannot be smaller than
-   * one batch.
+   * The maximum number of records per batch. Batches must shrink with the transaction size limit,
+   * because a transaction contains at least one whole batch.
    */
   public int batchRecords() {
     return bytesPerRecord == 0
@@ -96,8 +99,9 @@ public final class TransactionSizeLimit {
   }
 
   /**
-   * Shrinks the limit by a bounded factor, because a small transaction that was slow, for example
-   * during an outage, says little about large ones.
+   * Lowers the limit to {@code bytes}, but at most by a factor of {@link #DIVISOR_AFTER_TIMEOUT}
+   * per call. A small transaction can be slow for other reasons, such as an outage, and then says
+   * little about large ones.
    */
   private void shrinkTo(long bytes) {
     maxBytes = Math.max(Math.max(MIN_BYTES, maxBytes / DIVISOR_AFTER_TIMEOUT), bytes);

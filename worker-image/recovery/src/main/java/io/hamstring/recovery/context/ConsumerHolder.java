@@ -15,8 +15,9 @@ public final class ConsumerHolder {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * Well below the 9 minutes after which clients close idle connections. The keep-alive request
-   * also detects outages.
+   * How often a standby sends a request to keep its connections open. The interval is well below
+   * the 9 minutes after which Kafka clients close idle connections. The request also detects
+   * outages.
    */
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(60);
 

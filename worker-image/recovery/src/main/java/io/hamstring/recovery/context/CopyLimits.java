@@ -6,7 +6,8 @@ package io.hamstring.recovery.context;
  * @param spareBytes a copy is due when a restore would read this many bytes plus {@code
  *     storeFactor} times the store size
  * @param storeFactor the multiple of the store size in that threshold
- * @param sliceBytes the maximum bytes copied by a transaction without state changes
+ * @param sliceBytes the bytes that one transaction can copy. A transaction with state changes can
+ *     copy more.
  */
 public record CopyLimits(long spareBytes, int storeFactor, long sliceBytes) {
 

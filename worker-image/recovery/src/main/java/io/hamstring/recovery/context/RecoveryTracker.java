@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 public final class RecoveryTracker {
 
   /**
-   * A longer pause of the loop counts as a freeze. This is longer than an idle poll, and shorter
-   * than the time after which the operator fences a worker.
+   * If the loop does not run for longer than this, the process counts as frozen. The value is
+   * longer than an idle poll, and shorter than the time after which the operator fences a worker.
    */
   private static final Duration FREEZE = Duration.ofSeconds(2);
 
@@ -45,8 +45,9 @@ public final class RecoveryTracker {
   private final long membershipTimeout;
 
   /**
-   * When the process resumed after a freeze longer than {@link #membershipTimeout}; null once the
-   * lost membership has been counted.
+   * The monotonic time at which the process resumed after a freeze longer than {@link
+   * #membershipTimeout}. Null if there was no such freeze, or if the resulting loss of membership
+   * has been counted.
    */
   private Long expiredAt;
 
@@ -112,8 +113,9 @@ public final class RecoveryTracker {
   }
 
   /**
-   * Records that the loop is running, and detects a preceding freeze. The operator fences a frozen
-   * worker, so the next lost producer does not indicate another worker with the same ID.
+   * Records that the loop is running, and detects whether the process was frozen since the previous
+   * call. The operator fences a frozen worker. The next loss of the producer is therefore treated
+   * as a transaction timeout, not as a sign of another worker with the same ID.
    */
   public void loopRuns() {
     long now = context.nanos();
@@ -158,7 +160,8 @@ public final class RecoveryTracker {
       stepPending = true;
       var recovery = state.recovery();
       if (recovery.cause() != null && recovery.cause() != previousCause) {
-        // The operator counts lost memberships, so a worse failure must not hide one.
+        // Another failure replaces a lost membership as the cause. Record the lost membership as a
+        // finished recovery first, because the operator counts these.
         if (previousCause == FailureKind.MEMBERSHIP_LOST) {
           metrics.recordRecoveryEnd(previous.orElseThrow().report(context.moment()));
         }
@@ -178,8 +181,9 @@ public final class RecoveryTracker {
   }
 
   /**
-   * Counts a membership that expired during a long freeze. A timeout can close the consumer before
-   * the consumer reports the loss itself.
+   * Adds a lost membership to the metrics if the process was frozen for longer than {@link
+   * #membershipTimeout}. The consumer may never report that loss, because the recovery from a
+   * timeout can close the consumer first.
    */
   private void countExpiredMembership(OngoingRecovery recovery) {
     if (expiredAt == null || !recovery.steps().contains(RecoveryStep.CLOSE_CONSUMER)) {
