@@ -6,8 +6,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Marks a timeout as the worker's cancellation of a call, unlike the timeout of a service. It is
- * added as a suppressed exception, because dead letters contain the class of the timeout itself.
+ * Marks a {@code TimeoutException} as caused by the worker cancelling a call, rather than by a
+ * service timing out. The marker is attached as a suppressed exception, so that dead letters still
+ * show the class {@code TimeoutException}.
  */
 public final class CallCancellation extends Exception {
 

@@ -30,8 +30,8 @@ final class DataErrors {
           "tools.jackson.databind.DatabindException");
 
   /**
-   * Python's data errors, for older copies of {@code sidecar.py}, which report the exception type
-   * but do not reject the record.
+   * The Python exception types that indicate malformed data. They are required for older copies of
+   * {@code sidecar.py}, which report the exception type but do not reject the record.
    */
   private static final Set<String> PYTHON_EXCEPTIONS =
       Set.of(

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 
 /**
  * Classifies an exception thrown by a stage. Lambdas and serdes wrap exceptions, so the cause chain
- * is inspected too, up to the first stage API exception, which is the stage's own classification.
- * If several constants apply, the first one wins.
+ * is inspected too. The inspection stops at the first stage API exception, such as {@code
+ * RecordRejectedException}, because with it the stage has classified the failure itself. If several
+ * constants apply, the one declared first wins.
  */
 public enum FailureCause {
   /** Something that the stage calls is unavailable. No attempt is counted. */
@@ -30,16 +31,22 @@ public enum FailureCause {
   /** The stage cannot tell whether a record is at fault. */
   UNDECIDED,
   /**
-   * The service or the record is slow, or the service responded with "try later". Successes of
-   * other records prove nothing, because they may be faster or not use the service. Optimistic lock
-   * failures are included, because they are caused by other records succeeding.
+   * The call timed out, a service responded with "try later", or an optimistic lock failed. Either
+   * the service or the record may be the cause. The success of other records does not prove this
+   * record bad: they may be faster, may not use the service, or may have won the optimistic lock.
    */
   TIMEOUT,
   /** The record can never be processed. */
   RECORD,
-  /** The record conflicts with data that may still change. */
+  /**
+   * The stage threw {@link RecordConflictException}: the record conflicts with data that may still
+   * change, so a retry can succeed.
+   */
   CONFLICT,
-  /** The results of other records must show whether the record or an outage is the cause. */
+  /**
+   * The exception does not reveal whether the record or an outage is the cause. The worker decides
+   * by whether other records succeed.
+   */
   UNKNOWN;
 
   private static final int MAX_CAUSES = 20;
@@ -126,8 +133,8 @@ public enum FailureCause {
   }
 
   /**
-   * Whether Hibernate's merge threw the exception, which it does for an entity with an outdated
-   * version. That version usually comes from the record, so retrying does not help.
+   * Whether Hibernate's {@code merge} threw the exception, which happens if an entity has an
+   * outdated version. The version usually comes from the input record, so retrying does not help.
    */
   private static boolean isRefusedMerge(Throwable cause) {
     return Stream.of(cause.getStackTrace())

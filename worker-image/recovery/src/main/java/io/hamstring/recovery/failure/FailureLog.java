@@ -34,8 +34,8 @@ public final class FailureLog {
   }
 
   /**
-   * Logs that a record blocks its partition. The first such message bypasses the rate limit,
-   * because it often follows many failures.
+   * Logs that a record blocks its partition. The first message for each blocking record bypasses
+   * the rate limit, because the preceding failures have often used up the limit.
    */
   void logBlock(PartitionState partition, RecordFailure failure) {
     log(failure, "blocks its partition", !partition.isBlockedAt(failure.record()));

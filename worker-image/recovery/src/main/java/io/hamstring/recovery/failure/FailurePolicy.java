@@ -33,7 +33,7 @@ import java.util.Optional;
  * <caption>A record that fails on its own</caption>
  * <tr><th>{@link FailureCause}<th>Handling of the record
  * <tr><td>{@code RECORD}<td>given up at once
- * <tr><td>{@code CONFLICT}<td>given up after the attempts of its batch
+ * <tr><td>{@code CONFLICT}<td>given up after its attempts, which are counted per batch
  * <tr><td>{@code UNKNOWN}<td>given up after its attempts, with {@link OutageEvidence proof} or after the outage tolerance
  * <tr><td>{@code TIMEOUT}<td>given up after its attempts and the outage tolerance
  * <tr><td>{@code UNDECIDED}, {@code CRASH}<td>reported, and retried indefinitely
@@ -46,14 +46,15 @@ public final class FailurePolicy {
   private static final Duration PROBLEM_RETENTION = Duration.ofSeconds(10);
 
   /**
-   * An undecided record is reported after this time, even if its calls are so slow that it has
-   * attempts left.
+   * A record that fails with {@link FailureCause#UNDECIDED} is reported once it has used up its
+   * attempts, or at the latest after this time. The time limit matters if each attempt is slow.
    */
   private static final Duration REPORT_UNDECIDED_AFTER = Duration.ofSeconds(20);
 
   /**
-   * A record is reported after its second crash. A concurrent call may have caused the first, but
-   * the retry runs alone.
+   * The number of process crashes after which a record is reported. One crash is not enough,
+   * because a concurrent call may have caused it. The retry runs alone, so a second crash points to
+   * the record.
    */
   private static final int CRASHES_TO_REPORT = 2;
 
@@ -130,8 +131,9 @@ public final class FailurePolicy {
   }
 
   /**
-   * Whether a call failed because of an outage. A batch above the configured size may merely have
-   * been too large for the service, so it counts only if the processor is not ready either.
+   * Whether a call failed because of an outage. A batch that has grown beyond the configured size
+   * may merely have been too large for the service. Its failure therefore counts as an outage only
+   * if the processor's {@code prepare} fails too.
    */
   public boolean isOutage(CallOutcome outcome) {
     return outcome.failure() != null
@@ -141,8 +143,9 @@ public final class FailurePolicy {
   }
 
   /**
-   * Backs off after a call failed because of an outage. Returns whether the call counted as a new
-   * attempt.
+   * Delays the partition's next call after {@code call} failed because of an outage. Returns false,
+   * and adds no delay, if the call was already running when the partition began to wait for the
+   * service.
    */
   public boolean postpone(PartitionState partition, Call call, CallOutcome outcome) {
     if (!partition.waitForService(call, outcome.failedRecords())) {
@@ -154,8 +157,8 @@ public final class FailurePolicy {
   }
 
   /**
-   * Gives up the only record of a call without another attempt if it is already known to fail.
-   * Returns whether that was the case.
+   * Gives up the call's only record without passing it to the stage, if the record is already known
+   * to fail. Returns whether the record was known to fail.
    */
   public boolean giveUpIfProven(PartitionState partition, Call call) {
     var failure = partition.withdrawIfHopeless(call);
@@ -191,7 +194,8 @@ public final class FailurePolicy {
         failing.failed(isProven, cause == FailureCause.TIMEOUT, onPoison.maxAttempts());
       }
     }
-    // Conflicting records in one batch share their retry delays, which are scheduled separately.
+    // Delay this record's next attempt. Without parallelRecords, a conflict delays the whole
+    // partition instead, in conflictHasAttemptsLeft.
     if (cause != FailureCause.CONFLICT || partitions.settings.hasKeyLanes()) {
       failing.delayUntil(now + delayAfter(failing.failures()));
     }
@@ -209,9 +213,9 @@ public final class FailurePolicy {
   }
 
   /**
-   * Handles a failure of the first records of a partition. The records stay queued, unless the
-   * batch is a single record that is given up. The failure of a single record must have been {@link
-   * #callEnded counted}.
+   * Decides what happens to a failed batch at the head of a partition's queue. The records stay
+   * queued for a retry, unless the batch is a single record that is given up. For a single record,
+   * {@link #callEnded} must already have counted the failure.
    *
    * @param nanos how long the call took
    */
@@ -232,8 +236,9 @@ public final class FailurePolicy {
   }
 
   /**
-   * Counts a conflict, and backs off if attempts remain. The records at the head of the queue share
-   * these attempts, because they all wait during the backoff.
+   * Counts a {@code RecordConflictException}. If attempts remain, delays the partition's next call
+   * and returns true. One attempt count covers a full batch of records at the head of the queue,
+   * because they all wait during each delay.
    */
   private boolean conflictHasAttemptsLeft(PartitionState partition, InFlightBatch batch) {
     if (partitions.settings.hasKeyLanes()) {
@@ -284,13 +289,13 @@ public final class FailurePolicy {
   private boolean mustGiveUp(
       PartitionState partition, InFlightBatch batch, FailingRecord failing, FailureCause cause) {
     if (cause == FailureCause.CONFLICT && !partitions.settings.hasKeyLanes()) {
-      // An earlier record may have used up the batch's shared attempts, so this record gets its own
-      // retry.
+      // Conflicts are counted per batch, so an earlier record may have used up the attempts. Retry
+      // this record once anyway, if maxAttempts allows a retry.
       return failing.attempts() >= Math.min(2, onPoison.maxAttempts());
     }
     boolean isToleranceOver = failing.useTolerance(tolerance, context.nanos());
-    // Blocking a partition loses no data, so proof is required only to dead-letter or skip a
-    // record.
+    // Before a record is dead-lettered or skipped, an outage must be ruled out or the outage
+    // tolerance must be over. Blocking the partition loses no data, so it requires neither.
     boolean needsProof =
         poisonRecords.canGiveUp(partition, batch.firstRecord()) || batch.isReplay();
     return failing.attempts() >= onPoison.maxAttempts()
@@ -298,8 +303,9 @@ public final class FailurePolicy {
   }
 
   /**
-   * The minimum time until a record that keeps timing out is given up: its remaining attempts, or
-   * the tolerance and one more call. Empty if the record would block its partition instead.
+   * Estimates the earliest time from now at which a record that keeps timing out is given up. This
+   * is the longer of two durations: its remaining attempts, and the remaining outage tolerance plus
+   * one call. Empty if the record would block its partition instead.
    */
   Optional<Duration> timeUntilGivenUp(
       PartitionState partition, InputRecord record, Duration callTime) {

@@ -16,11 +16,13 @@ import java.util.TreeMap;
  * Distinguishes a bad record from an outage, based on the results of the worker's other records.
  * Used by the loop thread only.
  *
- * <p>A record is proven bad if it fails both before and after another record succeeds. The first
- * failure can also be that of the previous record with the same key and exception, under two
- * conditions: no other records have started failing since the last success, and that success is
- * within the outage tolerance or belongs to a later record. If a record succeeds after exhausting
- * its attempts, there was an outage.
+ * <p>A record is proven bad if it fails both before and after another record succeeds. If a record
+ * succeeds after exhausting its attempts, there was an outage.
+ *
+ * <p>The failure before the success can also come from the previous record with the same key, if
+ * the exception is the same. Two conditions then apply. First, no other record has started failing
+ * since the last success. Second, that success happened within the outage tolerance, or belongs to
+ * a later record of the partition.
  */
 final class OutageEvidence {
 
@@ -39,7 +41,10 @@ final class OutageEvidence {
     this.latestSuccess = now;
   }
 
-  /** Changes whenever a result shows that there is no outage. */
+  /**
+   * The start time of the most recent call whose result proved that there is no outage. Callers
+   * compare two values to detect a new success.
+   */
   long latestSuccess() {
     return latestSuccess;
   }
@@ -74,8 +79,9 @@ final class OutageEvidence {
   }
 
   /**
-   * Whether a result proves that there is no outage. Tombstones prove nothing. Neither do records
-   * without output, which may not have used the service, unless the stage never has outputs.
+   * Whether a result proves that there is no outage, which it does if it has an output other than a
+   * tombstone. A record without output may not have used the failing service. Such a record
+   * therefore counts only in a stage that never has outputs, and only if it was not rejected.
    */
   private boolean disprovesOutage(CallOutcome.Part part) {
     var outputs = part.result().outputs();
@@ -115,8 +121,8 @@ final class OutageEvidence {
   }
 
   /**
-   * The failure entry of this record, or else of the previous or the next failed record; null if
-   * there is none.
+   * Returns the entry in {@code runs} at {@code offset}. Falls back to the closest entry before
+   * that offset, and then to the first entry after it. Null if {@code runs} is empty.
    */
   private static Run nearest(NavigableMap<Long, Run> runs, long offset) {
     if (runs.isEmpty()) {

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The producer's {@code max.request.size}. A larger record would abort its transaction. The limit
- * of a topic counts compressed bytes, so only Kafka can check that.
+ * Checks output records against the producer's {@code max.request.size}, because a larger record
+ * would abort its transaction. A topic's {@code max.message.bytes} is not checked here: it applies
+ * to compressed bytes, so only Kafka can check it.
  */
 public record OutputLimit(long maxRequestBytes) {
 

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tracks the calls that were slow or timed out, so that the operator can name the limit and the
- * remedy. It decides nothing. Used by the loop thread only.
+ * Tracks the stage calls that were slow or timed out, so that the operator can report which time
+ * limit applies and how to fix the problem. It does not affect processing. Used by the loop thread
+ * only.
  */
 public final class SlowCallTracker {
 
@@ -42,7 +43,7 @@ public final class SlowCallTracker {
     this.policy = policy;
   }
 
-  /** Records a call at its interruption, because it may never return. */
+  /** Records a call as soon as the worker interrupts it, because the call may never return. */
   public void callCancelled(Call call) {
     var first = call.firstRecord();
     var stack = call.stack;
@@ -108,8 +109,8 @@ public final class SlowCallTracker {
   }
 
   /**
-   * Records a timed-out call, unless one at the same or a lower offset is known, so that cancelling
-   * a retry keeps the earlier details.
+   * Records a timed-out call, unless the partition already has one at the same or a lower offset. A
+   * cancelled retry therefore does not overwrite the details of the earlier attempt.
    */
   private void add(PartitionState partition, TimedOutCall call) {
     removePassed();

@@ -28,8 +28,9 @@ public final class StackFrames {
   }
 
   /**
-   * Finds the top frame in the user's code. The class that Hamstring calls belongs to the user, and
-   * so do other classes of the same organization, which excludes libraries.
+   * Finds the top frame in the user's code. The class that Hamstring calls is taken to be the
+   * user's. So is any class whose package starts with the same two segments, such as {@code
+   * com.example}, which excludes libraries.
    */
   static Optional<StackTraceElement> usersFrame(List<StackTraceElement> stack) {
     var frames =

@@ -72,8 +72,9 @@ final class CallResults implements OutcomeHandler {
   }
 
   /**
-   * Combines finished parallel records into batches, but only between transactions. These records
-   * finish one by one, so they would otherwise each form a batch and keep the transaction open.
+   * With {@code parallelRecords}, combines the finished records into batches. Does nothing while a
+   * transaction is open: the records finish one by one, so each would form its own batch and keep
+   * the transaction open.
    */
   void collect(long now) {
     if (!partitions.settings.hasKeyLanes() || transactions.hasOpenTransaction()) {

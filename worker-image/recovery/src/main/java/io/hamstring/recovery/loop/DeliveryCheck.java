@@ -38,12 +38,16 @@ final class DeliveryCheck {
   private final LoopContext context;
   private final AssignedPartitions partitions;
 
-  /** The latest committed offsets that the check knows. */
+  /**
+   * The committed offset of each partition when this class last looked, used to detect an offset
+   * that has moved back.
+   */
   private final Map<PartitionState, Long> offsets = new HashMap<>();
 
   /**
-   * The partitions with an unverified log end. They are blocked, because the stage might skip their
-   * new records.
+   * The partitions whose log may have been truncated, each with the log end that could not be
+   * verified. They are blocked, because the stage might skip their new records as already
+   * delivered.
    */
   private final Map<PartitionState, LogEnd> unverified = new HashMap<>();
 
@@ -117,8 +121,9 @@ final class DeliveryCheck {
   }
 
   /**
-   * The unverified log ends from the previous check. A log end is dropped once the stage may have
-   * stored a later offset, because it then proves nothing.
+   * Returns the log ends that the previous check could not verify. A log end is omitted once the
+   * consumer has read past it. The stage may then have stored a higher offset, which no longer
+   * indicates a truncation.
    */
   private Map<Partition, LogEnd> earlierLogEnds() {
     var ends = new HashMap<Partition, LogEnd>();

@@ -98,7 +98,10 @@ final class LaneExecutor implements RunningBatches {
     return running.size() == 0 && !results.hasFinishedCalls();
   }
 
-  /** Includes the calls for partitions that the worker has lost. */
+  /**
+   * Whether any stage call is still running, including calls for partitions that the worker has
+   * lost.
+   */
   boolean hasRunningCalls() {
     return running.size() > 0;
   }
@@ -135,7 +138,7 @@ final class LaneExecutor implements RunningBatches {
     results.collect(now);
   }
 
-  /** Whether more calls can start at once. */
+  /** Whether {@link #startCalls} stopped early and can continue immediately. */
   boolean hasMoreWork() {
     return stoppedEarly && !transactions.isFull();
   }
@@ -157,8 +160,8 @@ final class LaneExecutor implements RunningBatches {
     partitions.scheduler.beginRound();
     long now = startedAt;
     while (running.size() < settings.threads() && !stoppedEarly) {
-      // Parallel records ignore a full transaction, because their waiting results have a separate
-      // memory limit.
+      // With parallelRecords, calls start even if the next transaction is full, because their
+      // waiting results have a separate memory limit.
       stoppedEarly = !settings.hasKeyLanes() && transactions.isFull();
       var turn = stoppedEarly ? null : nextTurn(now);
       if (turn == null) {

@@ -16,16 +16,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Supplies the high watermarks for one {@link DeliveryCheck}. A stage repeats its call only if a
- * log seems too short, so later calls verify the first response with other brokers.
+ * Supplies the high watermarks for one {@link DeliveryCheck}. The stage calls {@link #get} a second
+ * time only if a log seems too short, so each repeated call verifies the earlier response with
+ * other brokers.
  */
 final class LogEndLookup implements Supplier<Map<Partition, Long>> {
 
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * How long to wait for a slow leader, which needs a connection and three responses. A partition
-   * that has no leader does not cause this wait.
+   * How long to wait for a slow partition leader. Reading a log end can require a new connection
+   * and three round trips. The lookup does not wait for a partition without a leader.
    */
   private static final Duration LEADER_WAIT = Duration.ofSeconds(20);
 

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 final class LongTasks {
 
   /**
-   * The reporting threshold. During an outage, a task can hit several timeouts in a row, and the
-   * resulting recovery already reports the cause.
+   * A task is reported after running for this long. The threshold is high because a task can hit
+   * several timeouts in a row during an outage, which the resulting recovery already reports.
    */
   private static final Duration LONG = Duration.ofMinutes(1);
 

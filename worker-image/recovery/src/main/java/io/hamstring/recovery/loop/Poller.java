@@ -127,9 +127,9 @@ final class Poller {
   }
 
   /**
-   * Whether the poll can wait until the next call has started, because that call's records are
-   * already queued. After a process pause, the poll comes first, to confirm that the partitions are
-   * still assigned.
+   * Whether the next stage call can start before the next poll, because enough records are already
+   * queued. False if the last poll is not recent, for example after a process pause: a poll must
+   * then confirm that the partitions are still assigned.
    */
   boolean canFollowNextCall() {
     return partitions.settings.isBlocking()
@@ -138,8 +138,9 @@ final class Poller {
   }
 
   /**
-   * Reports that no broker is responding, or else the consumer's own problem. Reporting early lets
-   * the operator compare workers long before this worker's connection check completes.
+   * Returns a problem if no broker has responded for {@link #REPORTED_SILENCE}, or else any problem
+   * that the consumer reports. Missing responses are reported long before this worker's connection
+   * check completes, so that the operator can see early whether other workers are affected too.
    */
   Optional<WorkerProblem> problem() {
     return consumerHolder
@@ -156,9 +157,10 @@ final class Poller {
   }
 
   /**
-   * Detects an outage while nothing is being committed, because polls do not fail during an outage.
-   * A silent consumer may just be waiting for a rebalance, so a separate request is sent from
-   * another thread.
+   * Sends a test request from another thread if the consumer has had no response for {@link
+   * #MAX_SILENCE}. Polls do not fail during an outage, so a worker that commits nothing would not
+   * notice one. The missing responses alone prove nothing, because the consumer may be waiting for
+   * a rebalance.
    */
   private void checkConnectionIfSilent(ConsumerClient consumerClient) {
     if (consumerClient.timeSinceLastResponse().compareTo(MAX_SILENCE) > 0
@@ -194,8 +196,9 @@ final class Poller {
   }
 
   /**
-   * Kafka's consumer (4.3, 4.4) does not wait in a poll while it has records of a paused partition.
-   * It checks them in a busy loop until the poll times out, which uses a whole core.
+   * Waits on the loop's event queue, and then polls with a zero timeout. While Kafka's consumer
+   * (4.3, 4.4) holds records of a paused partition, a poll with a timeout spins until the timeout
+   * expires, which uses a whole core.
    */
   private PollResult pollWithoutWaiting(ConsumerClient consumerClient, Duration timeout) {
     context

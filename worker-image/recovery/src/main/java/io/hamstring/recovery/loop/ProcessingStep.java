@@ -63,8 +63,8 @@ record ProcessingStep(
     if (partitions.scheduler.intake() == Intake.ALL) {
       partitions.scheduler.chooseSuspect(executor.isIdle(), now);
     }
-    // Hand over what is ready first; the producer thread can write it while new batches are
-    // processed here.
+    // Submit the finished batches first, so that the producer thread writes them while new batches
+    // are being processed.
     if (transactions.hasWaitingBatches()) {
       committer.commitIfDue(consumer.membership(), now);
     }

@@ -29,7 +29,10 @@ final class ProcessorOutage {
   private final RecoveryTracker recoveryTracker;
   private final Set<PartitionState> postponed = new HashSet<>();
 
-  /** The outage, reported as a recovery without steps; null unless partitions are postponed. */
+  /**
+   * The current outage, in the form of a recovery without steps for the worker's report. Null
+   * unless a partition is waiting for the unavailable dependency.
+   */
   private OngoingRecovery ongoing;
 
   ProcessorOutage(

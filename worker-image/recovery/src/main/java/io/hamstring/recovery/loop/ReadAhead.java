@@ -6,20 +6,22 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import java.time.Duration;
 
 /**
- * Decides how long a busy worker can delay its next poll. Queued records cause more garbage
- * collection than the client's unparsed responses. Used by the loop thread only.
+ * Decides how long a busy worker can delay its next poll. Polling later leaves records in the
+ * consumer's unparsed fetch responses, where they cause less garbage collection than in the
+ * worker's queues. Used by the loop thread only.
  */
 final class ReadAhead {
 
   /**
-   * The total time for the polls that consume one fetch response. The client fetches again only
-   * after that, so a record in a quiet partition can wait this long.
+   * The polls that drain one full fetch response are spread over this time. The consumer fetches
+   * again only after the response is drained, so a new record in a low-traffic partition can wait
+   * this long.
    */
   static final Duration TIME_PER_RESPONSE = Duration.ofMillis(100);
 
   /**
-   * Approximately one partition's share of a fetch response. With less queued, polls are not
-   * delayed.
+   * Polls are delayed only if at least this many bytes are queued. The value is approximately one
+   * partition's share of a fetch response.
    */
   private static final long ENOUGH_BYTES = 256 << 10;
 
@@ -28,7 +30,10 @@ final class ReadAhead {
   /** The queued batches per thread that keep every thread busy until the next poll. */
   private static final int PLENTY_BATCHES_PER_THREAD = 4;
 
-  /** The queued bytes per thread that suffice even if batches are large or still growing. */
+  /**
+   * With this many queued bytes per thread, the stage has enough input until the next poll, even if
+   * its batches are large or still growing.
+   */
   private static final long MAX_BYTES_PER_THREAD = 2 << 20;
 
   private final AssignedPartitions partitions;

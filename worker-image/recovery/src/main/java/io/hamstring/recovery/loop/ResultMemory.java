@@ -20,7 +20,10 @@ final class ResultMemory {
   /** The approximate number of concurrent calls allowed until the first result's size is known. */
   private static final int FIRST_CALLS = 32;
 
-  /** With each result, the expected size decays by itself divided by this value. */
+  /**
+   * Controls how fast {@link #expectedBytes} falls after a large result. Each new result lowers the
+   * estimate by at most the estimate divided by this value.
+   */
   private static final int DECAY_DIVISOR = 8;
 
   /** Approximate size of the objects that hold a result, besides its output records' content. */
@@ -55,7 +58,10 @@ final class ResultMemory {
         Math.min(groupCommit.maxBytes() / 2, limit / partitions.settings.threads() / 16));
   }
 
-  /** How many calls from the head of the partition's queue can start. The first call always can. */
+  /**
+   * How many calls from the head of the partition's queue can start. Unlimited while the partition
+   * has memory left for results, and otherwise 1, so that the first call can always run.
+   */
   int reach(PartitionState partition) {
     long forWaiting = limit / WAITING_DIVISOR;
     long reserved =

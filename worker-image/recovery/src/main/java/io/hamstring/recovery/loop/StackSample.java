@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 record StackSample(String call, Duration age, List<StackTraceElement> stack) {
 
   /**
-   * The threshold for a long call. By default, no status condition reports missing commits sooner.
+   * A call counts as long after this time. With default settings, no status condition reports
+   * missing commits earlier than this.
    */
   static final Duration LONG = Duration.ofSeconds(10);
 

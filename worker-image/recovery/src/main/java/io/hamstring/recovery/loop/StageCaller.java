@@ -24,8 +24,9 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Passes the records of a call to the stage's processor, and catches its failures. A fast stage
- * gets several batches in one call, because handing over each would cost more than processing it.
- * For the same reason, a call can go on after a rejected record. Safe to use from any thread.
+ * gets several batches in one call, because handing each batch to a thread would cost more than
+ * processing it. For the same reason, a call can continue after a rejected record. Safe to use from
+ * any thread.
  *
  * @param isStopping whether the worker was asked to stop
  */
@@ -102,8 +103,9 @@ record StageCaller(
   }
 
   /**
-   * Whether the failure rejects a single record within the running call. Stages with a look-back or
-   * their own offsets are excluded, because they require a separate batch for each failed record.
+   * Whether the attempt failed on a single record that can never be processed, so that the call can
+   * reject the record and continue. Always false for stages that have a look-back or store their
+   * own offsets, because they require a separate batch for each failed record.
    */
   private boolean isRejection(Attempt attempt) {
     return attempt.failedRecords() == 1
@@ -204,8 +206,9 @@ record StageCaller(
   }
 
   /**
-   * Rejects a result with state, and trims the lists, because the result may be held for a long
-   * time.
+   * Prepares a result for {@code parallelRecords}. Throws if the result has state, which that mode
+   * does not support. The lists are copied to drop their spare capacity, because the result may
+   * wait a long time for earlier records.
    */
   private static Result<?> forKeyLanes(Result<?> result) throws ProcessorUnavailableException {
     if (result.state() != null) {
@@ -236,8 +239,8 @@ record StageCaller(
       parts.add(new CallOutcome.Part(records, earlier.add(last.result()).build(), false));
     } else {
       if (earlier != null) {
-        // These records are not marked as quick, because reprocessing them after an abort would
-        // also repeat the slow batch that follows.
+        // Do not mark the earlier records as quick. A quick batch is reprocessed after an abort,
+        // which would also repeat the slow batch that follows it.
         parts.add(new CallOutcome.Part(earlierRecords, earlier.build(), false));
       }
       if (last.records() > 0) {

@@ -6,8 +6,8 @@ import io.hamstring.recovery.context.LoopObserver.RebalanceReason;
 import java.time.Duration;
 
 /**
- * Rejoins the group when that obtains released partitions sooner than waiting for the next
- * heartbeat. Used by the loop thread only.
+ * Rejoins the consumer group when another member has released partitions. The worker obtains them
+ * sooner this way than by waiting for its next heartbeat. Used by the loop thread only.
  */
 public final class RejoinController {
 
@@ -15,7 +15,8 @@ public final class RejoinController {
   private static final Duration MAX_JOIN_AGAIN_DELAY = Duration.ofMillis(500);
 
   /**
-   * The delay before the next rejoin attempt. A heartbeat triggers the rebalance within this time.
+   * How long to wait after an abandoned rejoin before trying again. A regular heartbeat triggers
+   * the rebalance within this time.
    */
   private static final Duration HEARTBEAT_WAIT = Duration.ofSeconds(10);
 

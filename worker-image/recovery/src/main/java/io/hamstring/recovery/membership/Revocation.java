@@ -22,8 +22,9 @@ import java.util.Set;
  * It runs inside the consumer's rebalance callback, the last point at which those partitions can be
  * committed. Used by the loop thread only.
  *
- * <p>With {@code parallelRecords}, hot keys that lag behind catch up first. Lost partitions are
- * never committed. With an eager assignor, all partitions count as revoked.
+ * <p>With {@code parallelRecords}, the worker first processes the records that other keys have
+ * overtaken. Lost partitions are never committed. With an eager assignor, all partitions count as
+ * revoked.
  */
 public final class Revocation {
 
@@ -82,8 +83,8 @@ public final class Revocation {
   void handOver(Set<Partition> revoked) {
     var leaving =
         revoked.stream().flatMap(partition -> partitions.find(partition).stream()).toList();
-    // A worker that is closing its consumer has either waited for its calls already, or has failed
-    // and must not delay the group.
+    // Do not wait for calls if the worker is closing its consumer. It has then either waited for
+    // them already, or has failed and must not delay the group.
     boolean isOrderly = !consumerHolder.isClosingConsumer();
     if (isOrderly) {
       fillGaps(leaving);
@@ -101,8 +102,9 @@ public final class Revocation {
   }
 
   /**
-   * Lets hot keys catch up, for at most the shutdown timeout. With parallel records, other keys can
-   * be far ahead, and their results cannot be committed until all earlier records have finished.
+   * Processes the records that later records have overtaken, for at most the shutdown timeout. With
+   * {@code parallelRecords}, a hot key can fall far behind the other keys, whose results cannot be
+   * committed until all earlier records have finished.
    */
   private void fillGaps(List<PartitionState> leaving) {
     long deadline = context.nanos() + leaveTimeout.toNanos();

@@ -19,8 +19,9 @@ public record UncommittedWork(
   }
 
   /**
-   * Whether all batches are committed, and the start positions of new partitions too. An
-   * uncommitted start position could later resolve to a higher offset.
+   * Whether all batches are committed, and no partition is waiting for an offset commit of its own.
+   * This includes the start position of a new partition, which could resolve to a higher offset if
+   * it were looked up again.
    */
   boolean hasCommittedEverything() {
     return isFinished()
