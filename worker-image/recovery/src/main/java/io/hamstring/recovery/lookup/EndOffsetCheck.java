@@ -12,16 +12,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds out how far a lookup table must be read, and whether its topic still has the history that
- * was read so far. It waits for the brokers, so it runs off the loop thread, one call at a time.
+ * Reads the end offsets of a lookup table's topic, and detects whether the topic was truncated or
+ * recreated. A check blocks on the brokers, so checks run off the loop thread, one at a time.
  *
- * <p>Most checks are a single request for the high watermarks. A recreated topic with higher
- * offsets is noticed by the reader, which has to fetch the difference.
+ * <p>Most checks are a single request for the high watermarks. That request misses a recreated
+ * topic with higher offsets, but the table's reader notices the new topic when it fetches up to
+ * those offsets.
  */
 final class EndOffsetCheck {
 
   /**
-   * Limits how long an added partition, or a recreated topic with equal offsets, goes unnoticed.
+   * The topic metadata is requested again after this time. This limits how long an added partition,
+   * or a recreated topic with equal offsets, goes unnoticed.
    */
   private static final Duration METADATA_MAX_AGE = Duration.ofSeconds(1);
 
@@ -46,7 +48,7 @@ final class EndOffsetCheck {
       String topicId, Map<Partition, Long> highWatermarks, Map<Partition, Long> lastStableOffsets)
       implements Result {}
 
-  /** The rows that were read so far are invalid. */
+  /** The topic was recreated or truncated, so the rows that were read so far are invalid. */
   record HistoryChanged(String reason) implements Result {}
 
   record Failed(TableUnavailableException failure) implements Result {}
@@ -95,7 +97,10 @@ final class EndOffsetCheck {
         topicId, ends, findsTransactions ? client.lastStableOffsets(partitions) : Map.of());
   }
 
-  /** Updates the metadata. A broker that lags behind can report fewer partitions. */
+  /**
+   * Refreshes the topic metadata, and returns whether the topic ID has changed. The set of
+   * partitions only grows, because a broker with stale metadata can report too few.
+   */
   private boolean isRecreated(long now) {
     var described = client.describe();
     describedAt = now;
@@ -116,7 +121,11 @@ final class EndOffsetCheck {
     return new HistoryChanged("the topic was recreated");
   }
 
-  /** A stale leader also reports a low offset, so only the current leader's response counts. */
+  /**
+   * Returns {@code ends} corrected with the log ends of the current leaders, because a stale leader
+   * can make a log look truncated. Throws if the log end of one of the {@code suspects} cannot be
+   * verified.
+   */
   private Map<Partition, Long> verified(Map<Partition, Long> ends, Set<Partition> suspects) {
     var current = client.verifiedLogEnds(partitions);
     for (var suspect : suspects) {

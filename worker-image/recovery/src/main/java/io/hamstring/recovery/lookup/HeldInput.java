@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers which poll returned which records, and keeps the records of unreleased polls from the
- * stage. Polls are counted rather than offsets, because after a truncation the same offset can be a
- * newer record. Used by the loop thread only.
+ * Holds input records back from the stage until the lookup tables are up to date for the poll that
+ * returned them. Records are released by poll number rather than by offset, because after a log
+ * truncation the same offset can belong to a newer record. Used by the loop thread only.
  */
 final class HeldInput {
 
@@ -62,7 +62,10 @@ final class HeldInput {
     partition.tableHold.holdFrom(firstOffset);
   }
 
-  /** Admits the records up to this poll. A negative number holds all records back. */
+  /**
+   * Releases the records of all polls up to and including the number {@code poll}. A negative
+   * number holds all records back.
+   */
   void release(long poll) {
     held.keySet().removeIf(state -> partitions.find(state.partition, state.epoch).isEmpty());
     held.forEach(

@@ -20,8 +20,9 @@ import java.util.function.LongSupplier;
 public final class LookupManager {
 
   /**
-   * Tables can grow into 1/16 of the shared memory even if the state stores occupy it. The stores'
-   * limit then shrinks, so that they drop expired entries or move to other workers.
+   * Even if the state stores fill the memory that they share with the lookup tables, the tables can
+   * use the limit divided by this value. The stores' limit then shrinks, so that they drop expired
+   * entries or their partitions move to other workers.
    */
   private static final int OVERDRAFT_DIVISOR = 16;
 
@@ -68,7 +69,10 @@ public final class LookupManager {
     }
   }
 
-  /** Starts the checks and reads that are due, and admits input whose rows have been read. */
+  /**
+   * Starts the end offset checks and table reads that are due. Then releases the input records for
+   * which all tables are up to date.
+   */
   public void advance() {
     if (tables.isEmpty()) {
       return;
@@ -95,7 +99,7 @@ public final class LookupManager {
     for (var table : tables) {
       due = Math.min(due, table.nanosUntilCheck(input.latestPoll(), context.nanos()));
     }
-    // Polls count whole milliseconds.
+    // Round up, because the consumer's poll timeout has millisecond precision.
     return due < wait.toNanos() ? Duration.ofMillis(due / 1_000_000 + 1) : wait;
   }
 
@@ -113,7 +117,8 @@ public final class LookupManager {
   }
 
   /**
-   * Reports the tables, and updates the reason that partitions with held input report.
+   * Builds the report of the lookup tables. Also sets the wait reason of the partitions whose
+   * records are held back for a table.
    *
    * @param state null for a stateless stage
    * @return null if the stage has no tables

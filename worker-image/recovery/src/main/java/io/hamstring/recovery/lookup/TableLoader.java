@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reads a lookup table's topic from the beginning into its store, in turns that run off the loop
- * thread. It collects the initial rows and builds the store in bulk, and then applies each change.
+ * Reads a lookup table's topic from the beginning into its store. Each call of {@link #turn} reads
+ * once, off the loop thread. The initial rows are collected first and loaded into the store in
+ * bulk. Later changes are applied one by one.
  */
 final class TableLoader {
 
@@ -43,7 +44,10 @@ final class TableLoader {
     /** The next record does not fit into the memory. */
     FULL,
     POSITION_LOST,
-    /** The last turn of an earlier loop is still using the store. */
+    /**
+     * Another loader is still writing to the store, for example the loader of a processing loop
+     * that was just stopped.
+     */
     BUSY,
     FAILED
   }
@@ -75,7 +79,8 @@ final class TableLoader {
   }
 
   /**
-   * Reads once. The first turn drops the store's rows, so no call of the stage may run then.
+   * Reads the next records and applies them to the table. The first turn clears the store, so the
+   * stage must not be processing records during that turn.
    *
    * @param loadEnds the offsets at which the initial load is complete
    */
@@ -163,7 +168,10 @@ final class TableLoader {
         failure);
   }
 
-  /** Keeps a turn that has not begun from modifying the store. Safe to call from any thread. */
+  /**
+   * Cancels the loader, so that turns that have not begun yet leave the store unchanged. Safe to
+   * call from any thread.
+   */
   void cancel() {
     isCancelled = true;
   }

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * A lookup table's store, which the stage reads, and the topic from which a loop fills it.
  *
- * @param isWritten set while a loop writes to the store. The loops of a library processor that is
- *     stopped and started again share their stores, and can overlap briefly.
+ * @param isWritten a lock that is set while a processing loop writes to the store. When a library
+ *     processor is restarted, its old and new loops share the store and can overlap briefly.
  */
 public record TableSource(
     LookupTableStore store, AtomicBoolean isWritten, String topic, TableClient client) {

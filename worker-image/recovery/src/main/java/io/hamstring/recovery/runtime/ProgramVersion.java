@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * A checksum that changes with the program and its resources: the pod's template if there is one,
- * the size of the heap, and the names and sizes of the files on the class path. It is equal for
- * equal programs on different machines.
+ * A checksum that identifies the running program and its resources. It covers the pod template if
+ * there is one, the heap size, and the names and sizes of the files on the class path. The same
+ * program has the same checksum on every machine.
  */
 final class ProgramVersion {
 

@@ -1,5 +1,5 @@
 /**
- * The real threads and process facts that the processing loop runs on outside the simulation. Start
- * with {@code WorkerThreads}.
+ * The production implementations of the threads and process information that the processing loop
+ * uses. The simulation replaces them. Start with {@code WorkerThreads}.
  */
 package io.hamstring.recovery.runtime;

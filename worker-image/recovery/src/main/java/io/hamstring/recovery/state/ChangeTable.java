@@ -72,8 +72,9 @@ public final class ChangeTable {
   }
 
   /**
-   * Empties the table. The result can be iterated only once, because it releases each change so
-   * that the changes and the store built from them are not in memory together.
+   * Empties the table and returns its changes. The result can be iterated only once: it releases
+   * each change as it goes, so that the changes and the store built from them are not both in
+   * memory.
    */
   public Collection<Change> drain() {
     var drained = new Drained(changes, size);

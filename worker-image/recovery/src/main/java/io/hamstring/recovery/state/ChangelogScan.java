@@ -14,10 +14,10 @@ import java.util.Optional;
  * Reads one changelog partition over several {@link RestoreTurn}s. The scan keeps its position
  * between turns, even after a failure.
  *
- * <p>It reads up to the high watermark, because an open transaction can hide committed changes. If
- * memory runs out, the scan continues with half of the keys and reads the others in another pass.
- * It can temporarily exceed the state memory limit by an eighth. For expired entries that do not
- * fit, only the keys are kept.
+ * <p>It reads up to the high watermark rather than the last stable offset, because an open
+ * transaction can hide committed changes. If memory runs out, the scan continues with half of the
+ * keys and reads the others in another pass. It can temporarily exceed the state memory limit by an
+ * eighth. For expired entries that do not fit, only the keys are kept.
  *
  * <p>The scan starts at the last full copy of the store, if the offset metadata refers to one. If
  * the checksum does not match, it restarts at offset 0, so a mismatch is always based on all keys.
@@ -80,8 +80,8 @@ final class ChangelogScan {
   record Postponed() implements Outcome {}
 
   /**
-   * The scan must restart in a turn of its own, because the shared memory ran out or a shared
-   * request failed.
+   * The scan must restart in a restore turn without other scans, because the scans together ran out
+   * of memory or their common fetch request failed.
    */
   record Separated() implements Outcome {}
 
@@ -109,7 +109,10 @@ final class ChangelogScan {
     return position;
   }
 
-  /** Begins a turn. A recreated topic is read from its beginning. */
+  /**
+   * Prepares the scan for the next restore turn. If the topic ID is new or has changed, the scan
+   * starts over.
+   */
   void continueIn(ChangelogReader.Topic checked, LatestChanges.Room room) {
     boolean isNewTopic = topic == null || !topic.id().equals(checked.id());
     topic = checked;
@@ -132,7 +135,10 @@ final class ChangelogScan {
     recordBytes = 0;
   }
 
-  /** Ends a turn. Empty if the turn has ended in the middle of the changelog. */
+  /**
+   * Records how far the current restore turn has read. Returns the outcome if a pass over the
+   * changelog has ended, or empty if the next turn must continue the pass.
+   */
   Optional<Outcome> stopAt(ChangelogReader.Progress progress) {
     if (progress.stop() != ChangelogReader.Stop.END && !latest.isFull()) {
       position = progress.position();
@@ -161,7 +167,11 @@ final class ChangelogScan {
         topic, latest.content(), inputTag, new ChangelogTail(topic.id(), start, end, bytes));
   }
 
-  /** Whether state is expected, and no checksum proves that the whole changelog was read. */
+  /**
+   * Whether the read may have missed records. If the offset metadata has a state checksum, this
+   * means that the content does not match it. Otherwise, it means that the offset is above 0 or a
+   * replay request has decided on the state.
+   */
   boolean mayBeIncomplete(Finished read) {
     var mark = request.found.anyMark();
     return mark == null
@@ -170,7 +180,8 @@ final class ChangelogScan {
   }
 
   /**
-   * Accepts a read that reached the verified log end. Otherwise, the next turn starts over.
+   * Returns {@code read} if it reached the log end that the current leader confirmed. Otherwise
+   * returns {@link Unverified}, and the scan starts over in the next turn.
    *
    * @param verified the verified log end, or null if unknown
    */

@@ -8,7 +8,8 @@ import io.hamstring.recovery.partition.StateCheckpoint;
  * The committed state of a partition that is no longer assigned. The worker reuses the state if it
  * gets the partition back at the same offset.
  *
- * @param changelog the tail of the changelog that has exactly this content, or null
+ * @param changelog the changelog's tail if the changelog contains exactly this state, otherwise
+ *     null
  * @param since when the partition was lost, on the monotonic clock
  */
 record KeptState(Object state, String topicId, long offset, ChangelogTail changelog, long since) {

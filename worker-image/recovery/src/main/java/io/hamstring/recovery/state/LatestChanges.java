@@ -74,7 +74,10 @@ final class LatestChanges {
     return bucket >= firstBucket && bucket < endBucket;
   }
 
-  /** Ends a pass. Returns whether it skipped keys that may fit in another pass. */
+  /**
+   * Ends a pass over the changelog, and merges its entries into the content. Returns true if the
+   * pass skipped some keys and there is memory left to read them in another pass.
+   */
   boolean needsAnotherPass() {
     if (isFull()) {
       return false;

@@ -12,8 +12,8 @@ import io.hamstring.stage.StateSnapshot;
 record MemoryShortage(long bytes, boolean isUrgent) {
 
   /**
-   * Expired entries are removed early to keep the budget divided by this value free, so that
-   * partitions do not block.
+   * The worker tries to keep the state memory limit divided by this value free. It removes expired
+   * entries early to do so, so that partitions do not block on memory.
    */
   private static final int RESERVE_DIVISOR = 16;
 
@@ -41,7 +41,10 @@ record MemoryShortage(long bytes, boolean isUrgent) {
     return exists() ? store.withoutExpired(Math.min(bytes, BYTES_PER_STEP), isUrgent) : store;
   }
 
-  /** Shrinks the store of a partition that has no batch, and returns the remaining shortage. */
+  /**
+   * Removes expired entries from the partition's store, unless the partition has a batch in
+   * progress. Returns the remaining shortage.
+   */
   MemoryShortage shrinkIfAtRest(PartitionState partition) {
     return new MemoryShortage(bytes - partition.shrinkState(this::shrink), isUrgent);
   }

@@ -16,9 +16,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Checks whether Kafka still has the committed offset of a store whose changelog was truncated. If
- * the offset was rolled back too, the state in Kafka is consistent, and the worker must restart
- * from there. Used by the loop thread only.
+ * Checks whether a partition's committed offset was rolled back along with its truncated changelog.
+ * If so, the offset and the changelog in Kafka still match, and the worker must restart from them.
+ * If not, the worker rewrites the changelog from memory. Used by the loop thread only.
  */
 final class OffsetCheck {
 
@@ -28,10 +28,13 @@ final class OffsetCheck {
   private final LoopContext context;
   private final AdaptiveTimeout confirmationTimeout = new AdaptiveTimeout(MIN_TIMEOUT);
 
-  /** The expected tail of the changelog that appears truncated; null while no check is pending. */
+  /**
+   * The changelog tail as this worker knew it when the truncation was suspected. Null while no
+   * check is pending.
+   */
   private ChangelogTail truncated;
 
-  /** The store's committed offset when the check was requested. */
+  /** The offset that this worker knew to be committed when the check was requested. */
   private Position own;
 
   private long requestNumber;
@@ -45,12 +48,14 @@ final class OffsetCheck {
   }
 
   /**
-   * Requests a single check. If it gets no response, the next changelog check detects the
-   * truncation again.
+   * Starts a check of the committed offset, unless one is pending. A check that gets no response is
+   * not retried here. The next periodic changelog check detects the truncation again and requests a
+   * new one.
    */
   void request() {
     if (truncated != null) {
-      // A check is already running, and restarting it would discard the responses of slow brokers.
+      // A check is already pending. Do not restart it, because that would discard the responses of
+      // slow brokers.
       return;
     }
     requestNumber++;
@@ -70,11 +75,12 @@ final class OffsetCheck {
       return;
     }
     if (!truncated.equals(partition.checkpoint.tail().orElse(null))) {
-      // A changelog write has settled whether the changelog was truncated, so the check is
-      // obsolete.
+      // The changelog tail has changed since the check was requested. A write to the changelog
+      // reveals a truncation by itself, so cancel the check.
       truncated = null;
     } else if (!Objects.equals(own, partition.offset.committed())) {
-      // The worker has just committed the store's offset.
+      // The worker has committed an offset since the check was requested, so Kafka's offset matches
+      // the in-memory store and only the changelog is truncated.
       confirm();
     } else if (answer != null) {
       compareWithCoordinator(consumer);
@@ -104,8 +110,9 @@ final class OffsetCheck {
   }
 
   /**
-   * Confirms the offset with the member's own coordinator. A stale offset from a former coordinator
-   * would make the worker discard the only complete store.
+   * Asks this member's group coordinator to confirm the offset in {@link #answer}, and acts on the
+   * offset only if the two agree. The answer may have come from a former coordinator, whose stale
+   * offset would make the worker discard the only complete copy of the store.
    */
   private void compareWithCoordinator(ConsumerClient consumer) {
     var inKafka = answer.committed().get(partition.partition);

@@ -22,8 +22,9 @@ import java.util.Optional;
  * or unauthorized changelog, and triggers a rewrite. Used by the loop thread only.
  *
  * <p>The changelog is rewritten from memory only while the worker holds the state at exactly the
- * committed offset. The rewrite proceeds in parts, so it also works under a quota. Tombstones left
- * over from a restore are written before the first batch, and each part commits its own checksum.
+ * committed offset. The rewrite is split into several transactions, so it also works under a quota.
+ * If a restore dropped expired entries, their tombstones are written before the first batch, and
+ * each of these transactions commits its own checksum.
  */
 final class PartitionChangelog {
 
@@ -32,8 +33,8 @@ final class PartitionChangelog {
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(5);
 
   /**
-   * How long a missing changelog is not logged, because the operator creates the topic only after
-   * seeing the worker's report.
+   * How long after the assignment a missing changelog topic is not logged as a problem. The
+   * operator creates the topic only after seeing the worker's report.
    */
   private static final Duration CREATION_TIME = Duration.ofSeconds(20);
 
@@ -105,7 +106,10 @@ final class PartitionChangelog {
     wasTruncated = checkpoint.isTruncated();
   }
 
-  /** Reports the wait while the changelog is not being written. */
+  /**
+   * Blocks the partition and reports why, if its changelog must be rewritten and the rewrite has
+   * not begun.
+   */
   private void blockForRewrite() {
     if (stopsPartition || !checkpoint.awaitsRewrite() || checkpoint.logged().isPresent()) {
       return;
@@ -131,7 +135,9 @@ final class PartitionChangelog {
 
   /** The scan in progress, or a new one. */
   ChangelogScan scan() {
-    // Only the state mark proves that no other owner has written to the changelog in the meantime.
+    // Trust the changelog tail from an earlier assignment only if the offset metadata has a state
+    // checksum. Nothing else proves that no other owner has written to the changelog in the
+    // meantime.
     var unchanged = checkpoint.foundState().mark().flatMap(mark -> restorer.kept());
     var known = checkpoint.tail().or(() -> unchanged.map(KeptState::changelog));
     var request =
@@ -148,7 +154,10 @@ final class PartitionChangelog {
     return scan;
   }
 
-  /** The memory of an unfinished read, or of keys whose tombstones are still to be written. */
+  /**
+   * The memory used by an unfinished changelog read, plus that of expired keys whose tombstones are
+   * still to be written.
+   */
   long heldBytes() {
     long packed =
         checkpoint
@@ -159,7 +168,10 @@ final class PartitionChangelog {
     return packed + scanBytes;
   }
 
-  /** Whether the changelog must be read in restore turns of its own until the read completes. */
+  /**
+   * Whether this changelog must be read without other changelogs in the same {@link RestoreTurn}.
+   * Stays true until the read completes.
+   */
   boolean readsAlone() {
     return readsAlone;
   }
@@ -189,8 +201,9 @@ final class PartitionChangelog {
   }
 
   /**
-   * Handles a truncated changelog. A store kept from an earlier assignment already matches Kafka's
-   * current offset, so only a running store requires an offset check.
+   * Handles a truncated changelog. If the store is already in use, an {@link OffsetCheck} finds out
+   * whether the committed offset was rolled back too. A store kept from an earlier assignment
+   * requires no such check, because it was already matched to Kafka's current offset.
    */
   private void truncated(long now) {
     endScan();
@@ -261,7 +274,10 @@ final class PartitionChangelog {
     }
   }
 
-  /** Restores the store if necessary. After a mismatch, nothing is written. */
+  /**
+   * Restores the store if necessary, and enables writes to the changelog. If the changelog does not
+   * match the committed offset, returns the mismatch and leaves writes disabled.
+   */
   private Optional<StateMismatch> startLogging(ChangelogScan.Finished response) {
     var kept = response.content() == null ? restorer.kept().orElseThrow() : null;
     var read = kept == null ? response.content() : (StateSnapshot) kept.state();
@@ -299,7 +315,10 @@ final class PartitionChangelog {
     retryDelay = Collections.min(List.of(retryDelay.multipliedBy(2), MAX_RETRY_DELAY));
   }
 
-  /** Handles an incomplete read by waiting, because nothing proves that the state is lost. */
+  /**
+   * Handles a changelog read that is incomplete or has failed. A partition that still requires its
+   * state stays blocked, because nothing proves that the state is lost.
+   */
   private void waitsForRead(WaitCause cause, String detail) {
     stopsPartition |= restorer.needsSource();
     if (restorer.needsSource() || checkpoint.isTruncated() || checkpoint.awaitsRewrite()) {

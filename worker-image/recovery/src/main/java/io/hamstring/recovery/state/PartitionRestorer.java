@@ -88,8 +88,9 @@ final class PartitionRestorer {
   }
 
   /**
-   * If mismatched state is to be kept, preserves for the next owner the fact that there was no
-   * committed offset.
+   * Prepares for reading the changelog. If the group had no committed offset and {@link
+   * #onMismatch} is {@code KEEP}, this fact is stored in the offset metadata, so that the next
+   * owner sees it too.
    */
   void beforeRead() {
     if (onMismatch == StateDecision.KEEP && partition.checkpoint.foundState().offset() < 0) {
@@ -103,8 +104,9 @@ final class PartitionRestorer {
   }
 
   /**
-   * Restores a store. The worker overwrites the changelog if it differs from the restored store, so
-   * each source requires proof or a user's decision.
+   * Restores the store from the state kept in memory or from the changelog, or starts it empty. The
+   * worker later overwrites a changelog that differs from the restored store. A source is therefore
+   * used only if it is known to be correct, or if a user has chosen it.
    *
    * @param logged the content of the changelog; empty if that cannot be used
    * @param inputTag identifies the input topic that the changelog was last written for; null if

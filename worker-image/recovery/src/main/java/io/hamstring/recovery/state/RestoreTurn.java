@@ -23,8 +23,8 @@ import java.util.TreeSet;
 final class RestoreTurn {
 
   /**
-   * A single scan can exceed the budget by the budget divided by this value, for entries that later
-   * tombstones delete.
+   * A scan that runs alone can temporarily exceed the memory budget by the budget divided by this
+   * value. The extra memory holds entries that later tombstones delete.
    */
   private static final int SPARE_DIVISOR = 8;
 
@@ -195,7 +195,8 @@ final class RestoreTurn {
     }
     boolean hasAdvanced = hasAdvanced(changelog, progress);
     boolean isThrottled = progress.stop() == Stop.THROTTLED;
-    // A partition that received no records may merely have been crowded out of the fetch responses.
+    // Report the scan as unfinished only if the cause is known. A partition that received nothing
+    // while others advanced may merely have been crowded out of the fetch responses.
     boolean isCauseKnown =
         isThrottled || (progress.stop() == Stop.TIME_OVER && (hasAdvanced || !hasAnyAdvanced));
     return scans

@@ -34,12 +34,16 @@ import java.util.function.LongSupplier;
  */
 public final class StateManager {
 
-  /** How long a worker with other partitions keeps the state of a partition that it has lost. */
+  /**
+   * How long the state of a lost partition stays in memory, in case the partition is reassigned to
+   * this worker. The limit applies only while the worker has assigned partitions.
+   */
   private static final Duration KEEP_TIME = Duration.ofMinutes(2);
 
   /**
-   * The delay before retrying without more free memory. A retry can succeed because a changelog's
-   * size is only estimated, and entries in a full store may have expired.
+   * How long a partition that is blocked on memory waits before it is retried although no memory
+   * was freed. The retry can succeed because a changelog's size is only estimated, and entries in a
+   * full store may have expired.
    */
   private static final Duration MEMORY_RETRY_DELAY = Duration.ofMinutes(1);
 
@@ -94,8 +98,8 @@ public final class StateManager {
   }
 
   /**
-   * Whether a custom stage has a store. Built-in stages require no warnings, because they support
-   * multiple inputs and added partitions.
+   * Whether the stage is a custom stage with a state store. Only such stages get warnings about
+   * multiple inputs and added partitions, because the built-in stages support both.
    */
   private boolean hasStoreOfUser() {
     return reader != null && stage.type() == StageType.CUSTOM;
@@ -215,8 +219,8 @@ public final class StateManager {
       } else if (assignment.memoryWait != null
           && assignment.partition.hasState()
           && now - assignment.lastBlockedAt > MEMORY_RETRY_DELAY.toNanos()) {
-        // Reset the wait, because the autoscaler acts on its age and a later wait must start from
-        // zero.
+        // The partition has not been blocked on memory for a while, so forget the earlier wait. The
+        // autoscaler acts on the age of a wait, so a later one must start from zero.
         assignment.memoryWait = null;
       }
     }
@@ -402,7 +406,10 @@ public final class StateManager {
     return used;
   }
 
-  /** The memory for all stores. It is positive, because a report with 0 means a stateless stage. */
+  /**
+   * The memory limit for all stores, in bytes. It is at least 1, because a limit of 0 in the
+   * worker's report means that the stage is stateless.
+   */
   private long limit() {
     return Math.max(1, share - tableBytes.getAsLong());
   }

@@ -53,7 +53,10 @@ final class StateReporter {
     }
   }
 
-  /** Counts records that were older than an expired entry that their store had already removed. */
+  /**
+   * Counts records that arrived too late, and warns about them. A record is too late if it is older
+   * than an expired entry that the store has already removed.
+   */
   void countTooLate(Partition partition, long records) {
     if (records == 0) {
       return;

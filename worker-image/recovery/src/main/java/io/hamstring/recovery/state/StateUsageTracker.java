@@ -22,8 +22,8 @@ final class StateUsageTracker {
   }
 
   /**
-   * Measures the usage. The warning clears only when all stores are restored, so it persists across
-   * a rejoin.
+   * Measures the memory used by unexpired state. The nearly-full warning clears only when all
+   * assigned stores are restored, so that rejoining the group does not clear it.
    */
   StateUsage update(Collection<PartitionState> assigned, long awaitedBytes, long tableBytes) {
     var stores = new ArrayList<StateUsage.Store>();
