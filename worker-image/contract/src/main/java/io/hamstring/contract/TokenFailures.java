@@ -16,7 +16,10 @@ public final class TokenFailures {
 
   private TokenFailures() {}
 
-  /** Whether Kafka's OAuth login threw this exception. Its message does not say so. */
+  /**
+   * Whether Kafka's OAuth login module threw this exception. The stack trace is checked, because
+   * the exception's message does not reveal its origin.
+   */
   public static boolean isFromTokenLogin(Throwable failure) {
     return failure.getClass().getName().equals("javax.security.auth.login.LoginException")
         && Stream.of(failure.getStackTrace())

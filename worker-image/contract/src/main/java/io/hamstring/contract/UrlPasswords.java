@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 public final class UrlPasswords {
 
   /**
-   * Digits before a path, a parameter, another address or the end of the URL. Digits before any
-   * other text begin a password, such as {@code 2024#Spring}.
+   * Matches a port: digits followed by a path, a parameter, another address or the end of the URL.
+   * Digits followed by any other text are the start of a password, such as {@code 2024#Spring}.
    */
   private static final String PORT =
       "\\d{1,5}(?:/|[?;]\\w{1,64}=|,[\\w.-]{1,256}:|[.,;:)]{0,4}[\"'\\s])";
@@ -15,9 +15,11 @@ public final class UrlPasswords {
   private static final String USER = "[^\\s/:\\[\"]{0,256}+:(?!\\s|" + PORT + ")";
 
   /**
-   * The text between the scheme and the last {@code @}. Users rarely escape a password, so after a
-   * colon any character can follow, unless that colon precedes a port. A URL in double quotes
-   * extends to the closing quote. Without a scheme, only a quoted value counts. The repetitions are
+   * Matches the credentials in a URL: the text between the scheme and the last {@code @}.
+   *
+   * <p>Users rarely escape a password, so any character can follow the colon after the user name. A
+   * colon followed by a port does not start a password. A URL in double quotes extends to the
+   * closing quote. Credentials without a scheme match only inside quotes. The repetitions are
    * bounded to keep the search linear.
    */
   private static final Pattern LOGIN =

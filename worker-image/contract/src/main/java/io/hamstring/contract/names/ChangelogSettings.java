@@ -17,8 +17,8 @@ public record ChangelogSettings(Map<String, String> values) {
   public static final String TOMBSTONE_RETENTION = "delete.retention.ms";
 
   /**
-   * The tombstone retention in milliseconds. A replica that is offline for longer misses
-   * tombstones, so deleted keys can reappear.
+   * One day in milliseconds, the preferred {@code delete.retention.ms}. A replica that is offline
+   * for longer than the retention misses tombstones, so deleted keys can reappear.
    */
   public static final String ONE_DAY = Long.toString(Duration.ofDays(1).toMillis());
 

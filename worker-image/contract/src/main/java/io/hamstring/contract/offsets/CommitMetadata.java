@@ -31,7 +31,10 @@ public record CommitMetadata(
         fields.has(MetadataKey.REPLAY_LIMITS));
   }
 
-  /** Whether a worker wrote the metadata. Replay requests preserve the IDs that indicate this. */
+  /**
+   * Whether a worker has committed this offset, as shown by a cluster ID or topic ID in the
+   * metadata. Replay requests preserve these IDs.
+   */
   public boolean isOfWorker() {
     return !clusterId.isEmpty() || !topicId.isEmpty();
   }

@@ -13,8 +13,8 @@ package io.hamstring.contract.offsets;
 public record Deliveries(long first, long end) {
 
   /**
-   * Delivery has not begun, or the offset was committed by an earlier release, which stored only
-   * {@code end}.
+   * The value of {@code first} if delivery has not begun. It also appears if an earlier release
+   * committed the offset, because those releases stored only {@code end}.
    */
   public static final long NOT_BEGUN = -1;
 

@@ -7,7 +7,8 @@ import java.util.Optional;
  * What a partition's new owner learns about the state from the committed offset's metadata.
  *
  * @param offset the committed offset, or -1 if there is none
- * @param anyMark the state mark, which refers to another offset if a tool moved the offset; or null
+ * @param anyMark the stored state checksum with its offset, or null. That offset differs from the
+ *     committed one if a tool moved the committed offset.
  * @param copy where the last full copy of the store begins in the changelog, or null
  * @param requested a replay request's decision to keep or discard the state, or null
  */
@@ -39,9 +40,10 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   }
 
   /**
-   * The offset at which to start restoring from the changelog with this topic ID. Returns 0 if
-   * there is no usable copy: verifying a copy requires the state mark, and discarding the state
-   * requires all keys.
+   * Returns the changelog offset at which a restore starts, which is the start of the last full
+   * copy of the store. Returns 0 if the topic with the ID {@code changelogId} has no such copy, or
+   * if there is no {@link StateMark} to verify the copy with. Also returns 0 if the state is to be
+   * discarded, because every key must then be read in order to delete it.
    */
   public long restoreStartIn(String changelogId) {
     boolean isUsable =
@@ -53,11 +55,12 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   }
 
   /**
-   * Appends the marks that were found, so that a commit made before the restore preserves them for
-   * the next owner.
+   * Appends this record's marks to {@code metadata}. A commit made before the state is restored
+   * thereby preserves them for the next owner.
    *
-   * @param isInDoubt whether the partition is waiting for a keep-or-discard decision; its offset
-   *     must then never look like one that an older operator rewound
+   * @param isInDoubt whether the partition is waiting for a user to keep or discard its state. A
+   *     placeholder then replaces a missing state mark. Without it, the offset could look as if an
+   *     older operator had moved it, which discards the state.
    */
   public String appendTo(String metadata, boolean isInDoubt) {
     var text = metadata;

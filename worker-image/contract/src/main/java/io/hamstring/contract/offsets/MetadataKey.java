@@ -12,18 +12,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The keys of offset metadata, each with the changes that it survives. Other changes drop it. */
+/**
+ * The keys of offset metadata. Each key lists the {@link OffsetChange} operations that preserve it;
+ * all other operations drop the key.
+ */
 enum MetadataKey {
-  // Cluster ID, topic ID and initial partition count, which are independent of the offset.
+  // This key and the next two contain the cluster ID, the topic ID and the initial partition count.
+  // They stay valid when the offset moves.
   CLUSTER("cluster", RETRY, SKIP, MOVE, REWIND, RESUME),
   TOPIC("topic", RETRY, SKIP, MOVE, REWIND, RESUME),
   PARTITION_COUNT("of", RETRY, SKIP, MOVE, REWIND, RESUME),
 
-  // The {@link Deliveries} keys. Moving the offset back lowers their values.
+  // The keys of {@link Deliveries}: this key and the next. Moving the offset back lowers their
+  // values.
   FIRST("first", RETRY, SKIP, MOVE, REWIND, RESUME),
   DELIVERED("delivered", RETRY, SKIP, MOVE, REWIND, RESUME),
 
-  // The {@link CrashMark} keys. Only earlier releases write the legacy keys.
+  // The keys of {@link CrashMark}, from here to {@link #ATTEMPTING}. Only earlier releases write
+  // the {@code LEGACY_} keys.
   OWNER("owner", RETRY),
   CRASHES("crashes", RETRY),
   LEGACY_CRASHES("starts", RETRY),
@@ -33,16 +39,17 @@ enum MetadataKey {
   LEGACY_FAILED("attempt"),
   ATTEMPTING("attempting"),
 
-  // The {@link SeriesMark} keys.
+  // The keys of {@link SeriesMark}: this key and the next.
   CONSECUTIVE("consecutive", RETRY),
   LIMITED("limited", RETRY),
 
-  // Look-back limits. A skip replaces them, so that no look-back reads the skipped record.
+  // This key and the next limit which records a look-back replays. A request that skips a record
+  // replaces them, so that no look-back reads the skipped record.
   LOOK_BACK_FROM("from", RETRY),
   REPLAY_LIMITS("replay", RETRY),
 
-  // The {@link FoundState} keys. They survive a skip, because a skipped record does not change the
-  // state.
+  // The keys of {@link FoundState}, from here to {@link #DECISION}. They are preserved when a
+  // record is skipped, because a skipped record does not change the state.
   STATE("state", RETRY, SKIP),
   COPY("copy", RETRY, SKIP),
   DECISION("decision", RETRY, SKIP),
@@ -51,8 +58,9 @@ enum MetadataKey {
   REQUEST("request", COMMIT, RETRY, SKIP, MOVE, REWIND, RESUME),
   HISTORY("requests", COMMIT, RETRY, SKIP, MOVE, REWIND, RESUME),
   /**
-   * The latest rewind. A resume drops this key, which would otherwise reset a database row that
-   * predates the rewind.
+   * The number and target offset of the latest rewind. {@link OffsetChange#RESUME} drops this key.
+   * Otherwise, the stage would reset its offset row in the database if that row predates the
+   * rewind.
    */
   LATEST_REWIND("request-rewind", COMMIT, RETRY, SKIP, MOVE, REWIND),
   /**
@@ -77,8 +85,9 @@ enum MetadataKey {
   }
 
   /**
-   * An unknown key with the prefix {@code request} belongs to a later release and survives every
-   * change. Any other unknown key survives only a retry.
+   * Whether the key named {@code text} is preserved by {@code change}. An unknown key with the
+   * prefix {@code request} belongs to a later release and is always preserved. Any other unknown
+   * key is preserved only by a retry.
    */
   static boolean survives(String text, OffsetChange change) {
     var key = BY_TEXT.get(text);

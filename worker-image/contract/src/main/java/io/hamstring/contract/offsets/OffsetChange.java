@@ -3,8 +3,8 @@ package io.hamstring.contract.offsets;
 /** An operation that derives new offset metadata from the stored metadata. */
 enum OffsetChange {
   /**
-   * A worker commits. It copies the surviving keys verbatim, and writes its own keys from their
-   * typed values.
+   * A worker commits an offset. It copies the keys that this change preserves verbatim, and writes
+   * all other keys from its own state.
    */
   COMMIT,
   /** A replay request resets the attempts of the next record, without moving the offset. */

@@ -27,7 +27,9 @@ public final class ReplayMetadata {
    */
   public record Rewind(long number, long offset) {}
 
-  /** The ID of the latest request. */
+  /**
+   * The ID of the latest request in {@code spec.replays} that was applied to the partition, if any.
+   */
   public static Optional<String> latestRequestIn(String metadata) {
     return parse(metadata).get(MetadataKey.REQUEST);
   }
@@ -37,12 +39,18 @@ public final class ReplayMetadata {
     return latestRequestIn(metadata).filter(id::equals).isPresent();
   }
 
-  /** The request keys, which a worker copies into each commit; empty if there are none. */
+  /**
+   * Extracts the {@code key=value} pairs whose keys begin with {@code request}. A worker copies
+   * them into each of its commits. Returns an empty string if there are none.
+   */
   public static String requestsIn(String metadata) {
     return parse(metadata).after(OffsetChange.COMMIT).encoded();
   }
 
-  /** The operator's history of recent requests; empty if there is none. */
+  /**
+   * The operator's encoded list of the recent requests in {@code spec.replays}, or an empty string
+   * if the metadata has none.
+   */
   public static String historyIn(String metadata) {
     return parse(metadata).text(MetadataKey.HISTORY);
   }
@@ -81,14 +89,18 @@ public final class ReplayMetadata {
         .encoded();
   }
 
-  /** A request's decision to keep or discard the state at this offset, if any. */
+  /**
+   * Returns the decision to keep or discard the partition's state that a replay request has stored
+   * for {@code offset}. Empty if there is none, or if it was stored for another offset.
+   */
   public static Optional<StateDecision> decisionIn(String metadata, long offset) {
     return DecisionMark.in(parse(metadata), offset);
   }
 
   /**
-   * Whether the offset was moved by an older operator, which writes no state decision, and no
-   * worker has taken it over since.
+   * Whether an older operator release moved the offset, and no worker has committed it since. Those
+   * releases store no decision about the state. Their metadata contains the request ID, and
+   * otherwise at most the cluster ID, topic ID and partition count.
    */
   public static boolean isMovedByOlderOperator(String metadata) {
     var fields = parse(metadata);
@@ -96,20 +108,29 @@ public final class ReplayMetadata {
         && fields.hasOnly(MetadataKey.CLUSTER, MetadataKey.TOPIC, MetadataKey.PARTITION_COUNT);
   }
 
-  /** The metadata for a request that leaves the offset unchanged. */
+  /**
+   * Returns {@code metadata} with {@code id} recorded as the latest replay request, for a request
+   * that leaves the offset unchanged.
+   */
   public static String unmoved(String metadata, String id) {
     return encode(parse(metadata), id);
   }
 
-  /** The metadata for a request that resets the attempts of the next record. */
+  /**
+   * Returns the metadata to commit for the replay request {@code id}, which resets the attempts of
+   * the next record without moving the offset.
+   */
   public static String retried(String metadata, String id) {
     return encode(parse(metadata).after(OffsetChange.RETRY), id);
   }
 
   /**
-   * The metadata for a request that keeps or discards mismatched or unproven state without moving
-   * the offset. Discarding unproven state also removes its mark, because workers never discard
-   * state that matches its mark.
+   * Returns the metadata to commit for the replay request {@code id}, which keeps or discards the
+   * partition's state without moving the offset. The request applies to state that does not match
+   * the offset, or that a canary wrote during its trial.
+   *
+   * <p>When a canary's state is discarded, its {@link StateMark} is removed too, because workers
+   * never discard state whose checksum matches that mark.
    */
   public static String decided(String metadata, String id, StateDecision decision, long offset) {
     var fields = parse(metadata);
@@ -123,8 +144,8 @@ public final class ReplayMetadata {
   }
 
   /**
-   * The metadata for an offset that is moved forward. The state and the crash history are
-   * discarded.
+   * Returns the metadata to commit when the replay request {@code id} moves a partition forward to
+   * {@code offset}. The state and the crash history are discarded.
    */
   public static String moved(String metadata, String id, long offset) {
     var fields = parse(metadata).after(OffsetChange.MOVE);
@@ -133,8 +154,9 @@ public final class ReplayMetadata {
   }
 
   /**
-   * The metadata for an offset that is moved back. The rewind number is based on the clock, so it
-   * increases even if Kafka has lost the earlier metadata.
+   * Returns the metadata to commit when the replay request {@code id} moves a partition back to
+   * {@code offset}. The state is discarded. The rewind's number is derived from {@code now}, so
+   * that it increases even if Kafka has lost the earlier metadata.
    */
   public static String rewound(String metadata, String id, long offset, Instant now) {
     var fields = parse(metadata).after(OffsetChange.REWIND);
@@ -147,7 +169,8 @@ public final class ReplayMetadata {
   }
 
   /**
-   * The metadata for an offset that is moved back to the position stored in the stage's database.
+   * Returns the metadata to commit when a partition is moved back to the offset stored in the
+   * stage's database.
    *
    * @param delivered the database is expected to contain the records before this offset
    */
@@ -163,13 +186,15 @@ public final class ReplayMetadata {
   }
 
   /**
-   * The metadata for the offset after a skipped record. The state is kept, because the record did
-   * not change it, and look-backs start after the record.
+   * Returns the metadata to commit when the replay request {@code id} skips a record, by moving the
+   * partition from {@code formerOffset} to {@code offset}. The state is kept, because the record
+   * did not change it. Later look-backs start after the record.
    */
   public static String skipped(String metadata, String id, long formerOffset, long offset) {
     var fields = parse(metadata).after(OffsetChange.SKIP);
     var decision = DecisionMark.in(fields, formerOffset);
-    // Re-add the state keys after the look-back limit, in the same order as in a worker's commit.
+    // Remove the state keys and add them again after the look-back key, so that the keys have the
+    // same order as in a worker's commit.
     fields.remove(MetadataKey.DECISION);
     var state = fields.remove(MetadataKey.STATE);
     var copy = fields.remove(MetadataKey.COPY);

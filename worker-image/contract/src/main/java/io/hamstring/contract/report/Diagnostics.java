@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  *
  * @param problems what slows or stops the worker now; at most one of each kind
  * @param offsetJumps the latest jump of each kind and partition, oldest first; at most 128
- * @param recordAgeMax the highest age, by its timestamp, that an input record had at its commit in
- *     the last minute; zero if there was none
+ * @param recordAgeMax the longest time from an input record's timestamp to its commit, over the
+ *     last minute; zero if no record was committed
  * @param state null if the stage has no state store
  * @param trial null if the worker's version needed no trial, or its release does not report it
  * @param deliveries null unless the stage stores its own offsets, and they have been compared with

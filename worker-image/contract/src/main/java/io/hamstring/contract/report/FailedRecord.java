@@ -19,12 +19,18 @@ public record FailedRecord(String partition, long offset) {
         partition.waiting() == null ? partition.committed() : partition.waiting().offset());
   }
 
-  /** The detail for a record that was rejected or caused an error. */
+  /**
+   * Formats the failure message of a canary trial in which this record was rejected or caused
+   * {@code error}.
+   */
   public String describeError(String error) {
     return "fails at offset %s of %s: %s".formatted(offset, partition, error);
   }
 
-  /** The detail for a commit timeout, with the record that the stage is stuck on, if any. */
+  /**
+   * Formats the failure message of a canary trial that committed no record within {@code limit}.
+   * The message names the record that the stage is {@code stuck} on, if any.
+   */
   public static String describeTimeout(Duration limit, Optional<FailedRecord> stuck) {
     return "has committed no record within "
         + DurationFormat.format(limit)

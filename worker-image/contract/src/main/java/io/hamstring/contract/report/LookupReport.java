@@ -51,7 +51,10 @@ public record LookupReport(List<Table> tables, long limit, boolean nearlyFull) {
     return tables.stream().allMatch(Table::loaded);
   }
 
-  /** The wait that needs attention first: any fault precedes a table that is merely loading. */
+  /**
+   * Returns the wait reason of the first table that has a fault, or else of the first table that is
+   * merely loading. Empty if the worker is not waiting for any table.
+   */
   public Optional<Wait> firstWait() {
     var waits = tables.stream().map(Table::waiting).filter(Objects::nonNull).toList();
     return waits.stream()

@@ -9,8 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Derives typed causes from the details in one stage's worker reports. No other class reads the
- * frozen phrases of {@link ReportPhrase}, {@link SinkFailure} and {@link DatabaseFailure}.
+ * Classifies the free-text details in one stage's worker reports, by searching them for the fixed
+ * phrases of {@link ReportPhrase}, {@link SinkFailure} and {@link DatabaseFailure}. No other class
+ * searches for these phrases.
  *
  * <p>A detail can quote a user's exception or record, so a phrase counts only if the stage's kind
  * of processor writes it. Every {@code detail} parameter accepts null.
@@ -74,7 +75,11 @@ public record ReportClassifier(ProcessorKind processor) {
         : Outage.OTHER;
   }
 
-  /** Whether a wait, problem or recovery lasts until the code or the pipeline is changed. */
+  /**
+   * Whether {@code detail} describes a failure that persists until the user changes the stage's
+   * code or the pipeline. The detail can come from a blocked partition, a worker problem or a
+   * recovery.
+   */
   public boolean requiresEdit(String detail) {
     return contains(detail, ReportPhrase.NO_OUTPUT_TOPIC)
         || (processor == ProcessorKind.SIDECAR
@@ -87,7 +92,8 @@ public record ReportClassifier(ProcessorKind processor) {
 
   /**
    * Classifies the detail of a {@link FailureKind#OFFSETS_LOST} recovery, which contains no user
-   * text. If it covers several partitions, the loss that is declared first takes precedence.
+   * text. If the detail covers several partitions, the matching {@link OffsetLoss} constant that is
+   * declared first is returned.
    */
   public static OffsetLoss offsetLoss(String detail) {
     if (contains(detail, ReportPhrase.LOG_END)) {
@@ -122,7 +128,10 @@ public record ReportClassifier(ProcessorKind processor) {
     return wait.detail() != null && wait.detail().startsWith(ReportPhrase.FAILURE_LIMIT.text());
   }
 
-  /** The failure whose phrase occurs first, because a later phrase can be in a quoted record. */
+  /**
+   * Returns the failure whose phrase occurs earliest in {@code detail}. Later phrases are ignored,
+   * because they can be part of a quoted record.
+   */
   private static <T> Optional<T> firstIn(String detail, T[] failures, Function<T, String> phrase) {
     return Stream.of(failures)
         .filter(failure -> detail != null && detail.contains(phrase.apply(failure)))

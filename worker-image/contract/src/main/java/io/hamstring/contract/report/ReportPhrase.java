@@ -3,9 +3,9 @@ package io.hamstring.contract.report;
 import java.util.regex.Pattern;
 
 /**
- * Frozen phrases in report details, which {@link ReportClassifier} reads. Released operators,
- * workers and copies of {@code sidecar.py} depend on their wording and position. Do not add
- * phrases; report a new fact as an optional JSON field instead.
+ * Fixed phrases in the free-text details of worker reports, by which {@link ReportClassifier}
+ * recognizes a cause. Released operators, workers and copies of {@code sidecar.py} depend on their
+ * wording and position. Do not add phrases; report a new fact as an optional JSON field instead.
  */
 public enum ReportPhrase {
   /** Begins the detail when too many consecutive records were given up. */
@@ -22,9 +22,15 @@ public enum ReportPhrase {
   LOG_DIVERGENCE("the log was truncated there"),
   /** A partition restarts from the beginning, because its topic ID has changed. */
   TOPIC_RECREATED("belongs to a recreated topic"),
-  /** Written by the stage API and {@code sidecar.py}, which cannot use this class. */
+  /**
+   * The stage wrote an output but has no output topic. The stage API and {@code sidecar.py} contain
+   * their own copies of this phrase, because they cannot use this class.
+   */
   NO_OUTPUT_TOPIC("the stage has no output topic"),
-  /** The start of Python's own representation of the exception. */
+  /**
+   * A Python sidecar failed to import a module. The phrase is the start of the exception's {@code
+   * repr}.
+   */
   PYTHON_IMPORT("ImportError("),
   PYTHON_MODULE("ModuleNotFoundError("),
   /** Ends the termination message of a worker that cannot find the stage's class. */

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
  * The rollout state that a stage's workers require. The operator stores it in a ConfigMap that each
  * pod mounts. A version is the hash of a pod template.
  *
- * @param accepted the proven version, or its {@link #outdated} form; a worker that starts with any
- *     other version runs a canary trial. If empty, no worker runs a trial
+ * @param accepted the proven version, or its {@link #outdated} form. A worker whose version differs
+ *     from this value runs a canary trial when it starts. If the value is empty, no worker runs a
+ *     trial.
  */
 public record RolloutState(String accepted, Baseline baseline, TrialPolicy policy) {
 
@@ -50,7 +51,8 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   private static final Pattern RECORD_ID = Pattern.compile("(.+)@(-?[0-9]{1,18})");
 
   /**
-   * The normal behaviour of the proven version, which does not count against a new version.
+   * The failures and delays that the proven version also has. A canary trial does not hold them
+   * against the new version.
    *
    * @param blocked the records that block the proven workers, in {@link #recordId} format
    * @param tolerance how many records may fail on the new version

@@ -1,6 +1,9 @@
 package io.hamstring.contract.report;
 
-/** Prefixes of worker log messages that the local run repeats beside its verdict. */
+/**
+ * The prefixes of the worker's log warnings about a sidecar's responses. A local run finds these
+ * warnings in the log and prints them again with its result.
+ */
 public final class SidecarWarnings {
 
   public static final String OMITTED_KEY = "the sidecar omitted both key and keyBase64";

@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * The calls of a stage that were close to a time limit or exceeded it. Not public API.
  *
- * @param timedOut at most one call per partition, until its first record succeeds or is given up
+ * @param timedOut the calls that exceeded a limit, at most one per partition. A call is listed
+ *     until its first record succeeds or is given up.
  * @param slowBatchRecords the number of records in the latest batch that took more than half of
  *     {@code maxPollInterval}, or 0 if there was none
  */

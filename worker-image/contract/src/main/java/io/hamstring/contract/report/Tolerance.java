@@ -24,8 +24,8 @@ public sealed interface Tolerance {
   }
 
   /**
-   * Assumes that 1% of records are bad, in cases where a single bad record would otherwise stop the
-   * stage.
+   * A tolerance that assumes that 1% of the records are bad. It can apply if no other version is
+   * able to take over, so that a single bad record does not fail the trial and stop the stage.
    */
   record Assumed() implements Tolerance {
 
@@ -44,12 +44,18 @@ public sealed interface Tolerance {
     }
   }
 
-  /** Reads the stored form, which keeps the effect of a tolerance but not its reason. */
+  /**
+   * Creates a tolerance from a stored {@link #recordsPerFailure} value. The result tolerates the
+   * same failures as the original, but is always {@link Measured} or {@link None}.
+   */
   static Tolerance ofRecordsPerFailure(long stored) {
     return stored > 0 ? new Measured(stored) : new None();
   }
 
-  /** The stored form: one in this many records is expected to fail, or none if 0. */
+  /**
+   * The expected failure rate: one in this many records fails, or none if 0. This is the form in
+   * which a tolerance is stored.
+   */
   default long recordsPerFailure() {
     return 0;
   }

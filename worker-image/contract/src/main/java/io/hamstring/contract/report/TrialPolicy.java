@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The parameters of a canary trial. They are not part of a version.
+ * The parameters of a canary trial. Changing them does not create a new version of the stage.
  *
  * @param duration how long a version must run without failures after its first output
  * @param version the version to which the flags apply; empty without flags
@@ -17,23 +17,35 @@ public record TrialPolicy(
 
   public static final Duration DEFAULT_DURATION = Duration.ofSeconds(10);
 
-  /** The longest configurable duration, which is also that of a retrial without tolerance. */
+  /**
+   * The longest trial duration that can be configured. A retrial that tolerates no failures always
+   * lasts this long.
+   */
   public static final Duration MAX_DURATION = Duration.ofMinutes(5);
 
   public static final TrialPolicy DEFAULT =
       new TrialPolicy(DEFAULT_DURATION, "", Set.of(), Map.of());
 
-  /** A fact about the version on trial. Each is stored as an entry that contains the version. */
+  /**
+   * A fact about the version on trial. Each flag is stored as an entry in the rollout ConfigMap,
+   * with the version as its value.
+   */
   public enum Flag {
-    /** It has failed on records or crashed, so it never becomes ready untested. */
+    /**
+     * The version has failed on records or crashed, so its workers never become ready without being
+     * tested on records.
+     */
     FAILED,
-    /** No other version has working pods to which it could leave its partitions. */
+    /** No other version has working pods that could take over this version's partitions. */
     ALONE,
-    /** It has already failed on a record, so each further attempt is a retrial. */
+    /** The version has already failed on a record, so each further trial is a retrial. */
     RETRIAL,
-    /** It differs from the proven version only in {@code onPoison}. */
+    /** The version differs from the proven version only in {@code onPoison}. */
     ON_POISON_ONLY,
-    /** Its failures get a {@link Verdict}. Operators before 0.6.0 judge no version. */
+    /**
+     * The operator gives each failure of this version a {@link Verdict}. Operators before 0.6.0
+     * never set this flag.
+     */
     JUDGED
   }
 

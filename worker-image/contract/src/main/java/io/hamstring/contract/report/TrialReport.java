@@ -26,7 +26,10 @@ public record TrialReport(boolean proven, boolean failedAtRecords, List<Instant>
     handovers = handovers == null ? List.of() : List.copyOf(handovers);
   }
 
-  /** Whether a handover explains why another worker lost its membership at this time. */
+  /**
+   * Whether one of the {@code handovers} happened close enough to {@code loss} to explain why
+   * another worker lost its group membership at that time.
+   */
   public boolean explainsLossAt(Instant loss) {
     return handovers.stream()
         .anyMatch(

@@ -3,8 +3,9 @@ package io.hamstring.contract.report;
 import java.time.Duration;
 
 /**
- * What the proven workers did with the record on which a canary last failed, and the retrial that
- * follows. Operator and worker both use this table.
+ * The operator's assessment of a canary's failure on a record, based on how the proven workers then
+ * handled the same record. It determines the tolerance and the duration of the retrial. The
+ * operator and the worker both use this enum.
  */
 public enum Verdict {
   /** The proven workers have not reached the record yet, or do not respond. */
@@ -31,17 +32,26 @@ public enum Verdict {
     this.counts = counts;
   }
 
-  /** The tolerance of the retrial, given that of an ordinary trial. */
+  /**
+   * The failure tolerance of the retrial: {@code usual}, which is that of an ordinary trial, or
+   * else none.
+   */
   public Tolerance tolerance(Tolerance usual) {
     return keepsTolerance ? usual : new Tolerance.None();
   }
 
-  /** The duration of the retrial, which is five minutes unless failures are tolerated. */
+  /**
+   * The duration of the retrial: {@code configured} if the retrial tolerates failures, and
+   * otherwise five minutes.
+   */
   public Duration duration(Tolerance usual, Duration configured) {
     return tolerance(usual).allowsFailures() ? configured : TrialPolicy.MAX_DURATION;
   }
 
-  /** Whether the failure counts towards a final failure. */
+  /**
+   * Whether the canary's failure counts as confirmed. A version's second confirmed failure is
+   * final, and the operator then stops retrying that version.
+   */
   public boolean counts() {
     return counts;
   }

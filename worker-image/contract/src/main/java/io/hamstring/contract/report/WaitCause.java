@@ -42,7 +42,10 @@ public enum WaitCause {
   TABLE_TOO_LARGE(WaitReason.LEADER),
   /** A partition of a lookup table has no leader, or cannot be read for another reason. */
   TABLE_UNAVAILABLE(WaitReason.LEADER),
-  /** An open transaction in the topic of a lookup table hides rows that may precede the input. */
+  /**
+   * A transaction is open in the topic of a lookup table. It hides committed rows that may have
+   * been written before the waiting input records.
+   */
   TABLE_OPEN_TRANSACTION(WaitReason.LEADER);
 
   private final WaitReason nearestReason;

@@ -11,15 +11,18 @@ public final class ConnectTimeouts {
   public static final long MAX_MILLIS = 3_000;
 
   /**
-   * The client configs. They also limit the TLS and SASL handshakes, and are too short for a slow
-   * login.
+   * The client configs that set these timeouts. The timeouts also cover the TLS and SASL
+   * handshakes, and are too short for a slow login.
    */
   public static final Map<String, Long> SETTINGS =
       Map.of(
           "socket.connection.setup.timeout.ms", FIRST_MILLIS,
           "socket.connection.setup.timeout.max.ms", MAX_MILLIS);
 
-  /** Whether a client with these settings uses TLS or SASL. */
+  /**
+   * Whether a client with these settings uses TLS or SASL, so that its connection timeout also
+   * covers a handshake or login.
+   */
   public static boolean includeLogin(Map<String, ?> settings) {
     var protocol = settings.get("security.protocol");
     return protocol != null && !protocol.toString().equalsIgnoreCase("PLAINTEXT");

@@ -51,8 +51,8 @@ public record FormatSettings(
   }
 
   /**
-   * The version of the rules that convert records to JSON and keys. Each version's results are
-   * stored in users' tables.
+   * The version of the rules that convert records to JSON and keys. The rules are versioned because
+   * their results are stored in users' tables.
    */
   public enum Mapping {
     V1,

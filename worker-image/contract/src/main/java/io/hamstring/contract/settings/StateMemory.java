@@ -8,12 +8,16 @@ public record StateMemory(int percent) {
   public static final int MAX_PERCENT = 50;
 
   /**
-   * The smallest container memory limit that supports more than the default. Below it, the fixed
-   * overhead of the JVM and the Kafka clients leaves too little room for a backlog.
+   * The smallest container memory limit at which the percentage can be raised above the default.
+   * Below this limit, the fixed overhead of the JVM and the Kafka clients leaves too little room
+   * for a backlog.
    */
   public static final String MIN_CONTAINER_LIMIT = "1Gi";
 
-  /** Slightly less than the heap under {@link #MIN_CONTAINER_LIMIT}, with any collector. */
+  /**
+   * The smallest heap, in bytes, at which the percentage can be raised. It is slightly less than
+   * the heap of a container with {@link #MIN_CONTAINER_LIMIT}, with any garbage collector.
+   */
   private static final long MIN_HEAP = 640L << 20;
 
   public boolean isRaised() {

@@ -25,7 +25,10 @@ public final class AdaptiveTimeout {
     this.current = min;
   }
 
-  /** The timeout after a read that took this long, whether it succeeded or timed out. */
+  /**
+   * Returns the timeout for the next read: twice the duration of {@code previousRead}, but between
+   * {@code min} and {@link #MAX}. The previous read may have succeeded or timed out.
+   */
   public static Duration after(Duration previousRead, Duration min) {
     return clamp(previousRead.multipliedBy(2), min, MAX);
   }
@@ -34,7 +37,9 @@ public final class AdaptiveTimeout {
     return current;
   }
 
-  /** The timeout in the form that Kafka's options take. */
+  /**
+   * The current timeout in milliseconds, as an {@code int} for the options of Kafka's admin client.
+   */
   public int millis() {
     return (int) current.toMillis();
   }
