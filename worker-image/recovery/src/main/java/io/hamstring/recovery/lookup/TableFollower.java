@@ -16,18 +16,21 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps one lookup table up to date, and knows for which input it is complete. It runs at most one
- * {@link EndOffsetCheck} and one turn of the {@link TableLoader} at a time, independently of each
- * other. Used by the loop thread only.
+ * Keeps one lookup table up to date, and tracks which input records the table is recent enough for.
+ * It runs at most one {@link EndOffsetCheck} and one turn of the {@link TableLoader} at a time,
+ * independently of each other. Used by the loop thread only.
  *
- * <p>Polls that return input are numbered. A check covers the polls before its start, and these are
- * released when the loader reaches the check's high watermarks.
+ * <p>Polls that return input are numbered. Each check reads the table's high watermarks. Once the
+ * loader has reached them, the records of all polls before that check are released to the stage.
  */
 final class TableFollower {
 
   private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(25);
 
-  /** The interval of further checks, which find the cause while the loader is behind. */
+  /**
+   * The interval between end offset checks while the loader is behind. These extra checks find the
+   * cause, such as an open transaction.
+   */
   private static final Duration DIAGNOSIS_INTERVAL = Duration.ofMillis(500);
 
   /**
@@ -36,7 +39,10 @@ final class TableFollower {
    */
   private static final Duration RELOAD_DELAY = Duration.ofMinutes(1);
 
-  /** A loader that is behind, and has not advanced for this long, is no longer merely loading. */
+  /**
+   * If the loader is behind and has not advanced for this long, the table is reported as
+   * unavailable instead of loading.
+   */
   private static final Duration MAX_STANDSTILL = Duration.ofSeconds(30);
 
   /**
@@ -77,7 +83,10 @@ final class TableFollower {
   /** Null unless the latest check has failed. */
   private TableUnavailableException checkFailure;
 
-  /** The limit at which the table did not fit, until it has been loaded; otherwise -1. */
+  /**
+   * The memory limit in bytes that the table last exceeded. It is -1 if the table has never
+   * exceeded its limit, or has been loaded since.
+   */
   private long exceededLimit = -1;
 
   private record Target(long poll, Map<Partition, Long> ends, long since) {}
@@ -125,7 +134,7 @@ final class TableFollower {
     return progress;
   }
 
-  /** The number of the latest poll whose records the table is complete for; -1 if there is none. */
+  /** The number of the latest poll whose records can be processed with this table, or -1. */
   long releasedPoll() {
     return progress.isLoaded() ? releasedPoll : -1;
   }
@@ -220,7 +229,10 @@ final class TableFollower {
     return !isReading && !isClosed && !partitions.isEmpty() && readDelay.nanosLeft(now) == 0;
   }
 
-  /** Whether the next turn drops the rows that running calls of the stage may be reading. */
+  /**
+   * Whether the loader's next turn clears the store, which running stage calls may still be
+   * reading.
+   */
   boolean dropsRows() {
     return !hasStartedLoading;
   }
