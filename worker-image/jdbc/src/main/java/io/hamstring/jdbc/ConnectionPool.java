@@ -20,7 +20,10 @@ import java.util.Optional;
  */
 record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
 
-  /** Kept short, so that detecting a dead connection leaves time to open a new one. */
+  /**
+   * The timeout for validating a pooled connection. It is short, so that there is still time to
+   * open a new connection if the pooled one is dead.
+   */
   private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
 
   private static final String SOCKET_TIMEOUT = "socketTimeout";
@@ -42,8 +45,8 @@ record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
     // Options in the URL take precedence over these.
     if (settings.url().startsWith(SqlStageSettings.POSTGRESQL_URL)) {
       config.addDataSourceProperty("ApplicationName", stage.group());
-      // A server-side prepared statement keeps a column's old type after a schema change, and fails
-      // behind a connection pooler.
+      // Disable server-side prepared statements. They keep a column's old type after a schema
+      // change, and fail behind a connection pooler.
       config.addDataSourceProperty("prepareThreshold", "0");
       if (settings.preparesForEachBatch()) {
         config.addDataSourceProperty("preparedStatementCacheQueries", "0");

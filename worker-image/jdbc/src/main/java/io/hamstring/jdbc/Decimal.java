@@ -23,7 +23,10 @@ record Decimal(BigDecimal value, boolean hasExponent) {
     return new Decimal(json.getDecimalValue(), text.indexOf('e') >= 0 || text.indexOf('E') >= 0);
   }
 
-  /** Whether a driver can safely write out all digits, which some drivers do. */
+  /**
+   * Whether the number can safely be passed to a driver as a {@link BigDecimal}. Some drivers write
+   * out all digits, which would exhaust the heap for a huge exponent.
+   */
   boolean isExpandable() {
     return !hasExponent || Math.abs((long) value.scale()) <= MAX_EXPANDED_SCALE;
   }

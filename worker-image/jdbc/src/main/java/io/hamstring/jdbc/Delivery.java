@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * The outcome of a database transaction for the records of a batch.
  *
- * @param rejections the rejections stored by an earlier owner
+ * @param rejections the rejections that a previous owner of the partition stored in the database
  * @param leftOut the offsets of skipped records, which do not count as delivered by this run of the
  *     stage
  */

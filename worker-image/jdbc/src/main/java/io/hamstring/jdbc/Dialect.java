@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The database-specific parts of the sink.
  *
- * <p>In PostgreSQL, a partition's next owner terminates the session that holds the partition's
- * advisory lock. A session that waits for the rest of a JDBC batch is not idle, so the server's
- * timeout would not end it.
+ * <p>A frozen worker can keep its transaction open and block the partition's next owner. In
+ * PostgreSQL, the next owner therefore terminates the session that holds the partition's advisory
+ * lock.
  */
 enum Dialect {
 
@@ -52,8 +52,9 @@ enum Dialect {
     }
 
     /**
-     * Takes an advisory lock, which unlike a row lock reveals its holder and is only ever taken by
-     * a sink.
+     * Takes an advisory lock for the partition, and terminates the lock holder's session if the
+     * lock times out. Unlike a row lock, an advisory lock reveals its holder, and only a sink ever
+     * takes this lock.
      */
     @Override
     int claim(Session session, String partition, BoundStatement first) throws SQLException {
@@ -134,11 +135,12 @@ enum Dialect {
   },
 
   /**
-   * MySQL and MariaDB. A named lock identifies the session of a frozen worker, and survives a
-   * deadlock.
+   * MySQL and MariaDB. The sink takes a named lock, which identifies the session of a frozen worker
+   * and is not released by a deadlock.
    *
-   * <p>The writer keeps the session's own timeouts. In MySQL, a lock timeout rolls back only the
-   * statement, so a shorter timeout would lose rows if the user's code catches the error.
+   * <p>The user's writer runs with the session's original timeouts. In MySQL, a lock timeout rolls
+   * back only the statement, so a shorter timeout would lose rows if the user's code catches the
+   * error.
    */
   MYSQL {
 
@@ -162,7 +164,8 @@ enum Dialect {
       MySqlStatements.lock(session, "hamstring_" + Long.toHexString(key), partition);
       int changed = super.claim(session, partition, first);
       if (changed == 0) {
-        // The statements that follow can wait for the gap locks of other partitions.
+        // Limit the lock waits, because the following statements can be blocked by the gap locks of
+        // other partitions.
         MySqlStatements.limitWaits(session);
       }
       return changed;
@@ -232,8 +235,8 @@ enum Dialect {
   static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * Sets the savepoint whose existence proves that the transaction that claimed the partition is
-   * still open.
+   * The statement that sets a savepoint when a partition's transaction begins. If the savepoint
+   * still exists later, the user's code has not committed or rolled back that transaction.
    */
   static final String SAVEPOINT = "SAVEPOINT hamstring_writer";
 
@@ -248,8 +251,9 @@ enum Dialect {
   }
 
   /**
-   * The SQLSTATE, or a more precise one derived from the vendor code. Static, because a failure can
-   * occur without a connection.
+   * Returns the failure's SQLSTATE, or a more precise one derived from the vendor code. This method
+   * is static, because a failure can occur before there is a connection from which to determine the
+   * dialect.
    */
   static String stateOf(SQLException failure) {
     return MySqlErrors.preciseState(failure)
@@ -257,8 +261,9 @@ enum Dialect {
   }
 
   /**
-   * Matches the SQLSTATEs of the SQL standard, of PostgreSQL outside a transaction and of H2, and
-   * MySQL's error code.
+   * Whether the failure means that the savepoint does not exist. The SQLSTATE is 3B001 in the SQL
+   * standard, 25P01 in PostgreSQL outside a transaction, and 90063 in H2. MySQL is recognized by
+   * its error code.
    */
   static boolean isMissingSavepoint(SQLException failure) {
     return stateOf(failure).matches("3B001|25P01|90063") || MySqlErrors.isMissingSavepoint(failure);
@@ -277,12 +282,12 @@ enum Dialect {
   void beginCheck(Session session) throws SQLException {}
 
   /**
-   * Begins a partition's transaction, limits its lock waits, and sets the {@link #SAVEPOINT}. If a
-   * previous owner is still in its transaction after {@link #LOCK_TIMEOUT}, that owner's session is
-   * terminated.
+   * Begins a partition's transaction with the statement {@code first}, limits its lock waits, and
+   * sets the {@link #SAVEPOINT}. If a previous owner is still in its transaction after {@link
+   * #LOCK_TIMEOUT}, that owner's session is terminated.
    *
    * @param partition identifies the group and the partition
-   * @return the number of rows changed by the transaction's first statement
+   * @return the number of rows changed by {@code first}
    */
   int claim(Session session, String partition, BoundStatement first) throws SQLException {
     var connection = session.connection();
@@ -328,8 +333,8 @@ enum Dialect {
   }
 
   /**
-   * Prepares the session for the sink's own statements after the writer has run, until the settings
-   * are restored.
+   * Prepares the session for the sink's own statements after the writer has run, until {@link
+   * Session#restoreSettings} is called.
    *
    * @param catalog the catalog in use before the writer ran, because the writer may have switched
    *     to a tenant's catalog

@@ -30,8 +30,8 @@ record Gap(Partition partition, OptionalLong from, long to) {
       return Optional.of(new Gap(position.partition(), start, delivered))
           .filter(gap -> start.orElse(0) < delivered);
     }
-    // A backup taken before a rewind contains results up to its own row's offset, not up to the
-    // rewind's.
+    // Start the gap at the row's own offset, not at the rewind offset. A backup taken before a
+    // rewind contains the results up to the row's offset.
     var from = OptionalLong.of(row.get().nextOffset());
     return Optional.of(new Gap(position.partition(), from, delivered))
         .filter(gap -> row.get().after(position.rewind()).nextOffset() < delivered);
@@ -43,8 +43,9 @@ record Gap(Partition partition, OptionalLong from, long to) {
   }
 
   /**
-   * The first offset to deliver if the partition has no offset row. A rewind determines it only
-   * until the stage has delivered a record after the rewind.
+   * The first offset to deliver if the partition has no offset row. This is the rewind offset if
+   * nothing has been delivered since a rewind. Otherwise it is the offset at which the group began,
+   * or empty if that is unknown.
    */
   static OptionalLong startWithoutRow(InputPosition position, long delivered) {
     if (position.rewind().number() > 0 && delivered <= position.rewind().offset()) {

@@ -24,7 +24,8 @@ public interface JdbcRecordWriter extends JdbcBatchWriter {
   default void writeBatch(List<? extends InputRecord> records, Connection connection)
       throws Exception {
     for (var record : records) {
-      // Drivers ignore the interrupt with which the worker cancels a batch that takes too long.
+      // Check for the interrupt with which the worker cancels a slow batch, because JDBC drivers
+      // ignore it.
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }

@@ -211,8 +211,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
     }
     if (options.isPerRecord() && context.observer() instanceof TransactionProvider.Tracing) {
       tracing = context.observer();
-      // Pass a no-op observer other than NONE, so that a record writer's own writeBatch is
-      // bypassed, as with any observer.
+      // Pass an observer that does nothing but is not NONE. As with any real observer,
+      // ObservedWriter then calls write for each record instead of the writer's own writeBatch.
       RecordObserver traced = RecordObserver.NONE::observe;
       writer.init(
           new StageContext(context.stage(), List.of(), context.config(), traced), lookupTables);

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 final class MySqlErrors {
 
   /**
-   * The SQLSTATEs with which an error code is interpreted, because other databases use the same
-   * codes for other errors.
+   * The generic SQLSTATEs of MySQL and MariaDB. A vendor code is interpreted only together with one
+   * of these, because other databases use the same codes for other errors.
    */
   private static final Set<String> VAGUE_STATES =
       Set.of("HY000", "01000", "08004", "21S01", "23000", "42000", "70100");
@@ -55,9 +55,9 @@ final class MySqlErrors {
   }
 
   /**
-   * Classifies an "illegal mix of collations" error. A parameter is COERCIBLE: it takes its
-   * column's collation, unless the column cannot store one of its characters, which is the record's
-   * fault. Collations that conflict with each other, or have merged into NONE, fail every record.
+   * Returns the SQLSTATE for an "illegal mix of collations" error. There are two cases. If a
+   * parameter (shown as COERCIBLE) contains a character that its column cannot store, the record is
+   * invalid. If the statement's collations conflict or have merged into NONE, every record fails.
    *
    * @return null if the message shows neither case
    */

@@ -68,8 +68,8 @@ final class MySqlStatements {
   }
 
   /**
-   * Looks up and kills the lock holder in one statement, because a holder that finishes in between
-   * would return its connection to the pool.
+   * Looks up and kills the lock holder in one statement. With two statements, the holder could
+   * finish in between, and its connection would be killed after returning to the pool.
    */
   private static void endHolder(Connection connection, String name) throws SQLException {
     try {

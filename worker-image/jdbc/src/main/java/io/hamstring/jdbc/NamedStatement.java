@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  */
 record NamedStatement(String sql, List<Parameter> parameters) {
 
-  /** The characters to inspect after a parameter: a hyphen and one code point. */
+  /**
+   * The number of characters to inspect after a parameter: enough for a hyphen and one Unicode code
+   * point.
+   */
   private static final int LOOK_AHEAD = 3;
 
   private static final String FIELD = "\\.(?:(\\w++)|\"([^\"]++)\")";
@@ -45,8 +48,8 @@ record NamedStatement(String sql, List<Parameter> parameters) {
       Pattern.compile("(?=(\\*/|\\$\\w*+\\$))", Pattern.UNICODE_CHARACTER_CLASS);
 
   /**
-   * Matches a quoted string that contains only a parameter, which the user almost certainly meant
-   * as a parameter.
+   * Matches a quoted string that contains only a parameter name, such as {@code ':value.id'}. The
+   * quotes are almost certainly a mistake.
    */
   private static final Pattern QUOTED_PARAMETER =
       Pattern.compile(
@@ -176,8 +179,8 @@ record NamedStatement(String sql, List<Parameter> parameters) {
   }
 
   /**
-   * Builds the error for an unknown parameter. A name that resembles no source is probably a field
-   * of the value.
+   * Builds the error for an unknown parameter, with a suggestion. If the name resembles no keyword
+   * such as {@code key} or {@code header}, the suggestion is a field of {@code :value}.
    */
   private static IllegalArgumentException unknown(String name, String path) {
     var meant =

@@ -19,7 +19,10 @@ final class ObservedTransaction {
   private Delivery delivery;
   private Exception failure;
 
-  /** Runs instead of the transaction if the observer fails before it. */
+  /**
+   * Runs instead of the transaction if the observer throws or returns without starting the
+   * transaction.
+   */
   interface Refusal {
     Delivery run(Exception cause) throws Exception;
   }

@@ -74,8 +74,8 @@ record OffsetTable(String name) {
   }
 
   /**
-   * Moves a row that this transaction has advanced back to just after {@code last}, the last record
-   * written.
+   * Sets the row's next offset to just after {@code last}, the last record written. Used when a
+   * transaction has advanced the row, but then wrote fewer records than planned.
    */
   void endAfter(Connection connection, PartitionKey key, InputRecord last) throws SQLException {
     var sql = "UPDATE %s SET next_offset = ?, leader_epoch = ? WHERE %s";

@@ -23,8 +23,8 @@ record PartitionKey(String group, String topicId, int number) {
   }
 
   /**
-   * The key for rejections whose dead letters are committed to Kafka. They require a separate key,
-   * because workers of earlier releases would delete them under the partition's own key.
+   * The key under which rejections are stored once their dead letters are committed to Kafka. Under
+   * the partition's own key, workers of earlier releases would delete them.
    */
   PartitionKey committed() {
     return new PartitionKey(group, topicId + ":dead", number);

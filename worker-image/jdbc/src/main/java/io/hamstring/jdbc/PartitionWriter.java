@@ -19,14 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the records of one partition, in transactions that also update the partition's offset row.
- * That row is locked and determines which records are new, so concurrent owners cannot write a
- * record twice.
+ * Writes the records of one partition, in transactions that also update the partition's row in the
+ * offset table. That row is locked and determines which records are new, so concurrent owners
+ * cannot write a record twice.
  *
  * <p>Each transaction begins with a single update that succeeds only if the row is at the batch's
- * first offset, because each extra round trip costs about a tenth of the throughput. Offsets
- * between the row and the batch are stored as rejected, because the worker may have given up a
- * record there, and may die before its dead letter is committed to Kafka.
+ * first offset. One statement is used because each extra round trip costs about a tenth of the
+ * throughput.
+ *
+ * <p>If the row is behind the batch, the offsets in between are stored as rejected. The worker may
+ * have given up a record at one of these offsets, and may die before its dead letter is committed
+ * to Kafka.
  *
  * <p>If {@link Dialect#takesSnapshotAtFirstRead}, the sink must not perform a non-locking read
  * before the writer runs in the same transaction.
@@ -137,9 +140,9 @@ final class PartitionWriter {
   }
 
   /**
-   * Advances the offset row past records that were given up with no batch after them, because their
-   * dead letters cannot be replayed until then. Does nothing while the database is missing
-   * delivered records.
+   * Advances the offset row past dead-lettered or skipped records that no later batch has followed.
+   * Their dead letters cannot be replayed until the row has passed them. Does nothing while the
+   * database is missing delivered records.
    */
   void passGivenUp(Connection connection, InputPosition position)
       throws SQLException, ProcessorUnavailableException {
@@ -162,10 +165,13 @@ final class PartitionWriter {
   }
 
   /**
-   * Blocks the partition after a statement ended the transaction. The offset row is advanced past
-   * the records, because a retry could apply some of them twice. The row was unlocked in the
-   * meantime, so another owner may have advanced it further. In that case the row stays there, and
-   * the stored rejection also covers those records, which the remedy reprocesses too.
+   * Blocks the partition after one of the writer's statements committed or rolled back the
+   * transaction. Stores a rejection for the attempt's records and advances the offset row past
+   * them, because a retry could apply some of them twice.
+   *
+   * <p>The row was unlocked in the meantime, so another owner may have advanced it further. In that
+   * case the row keeps its offset, and the rejection also covers the other owner's records. The
+   * manual repair that the error describes reprocesses those records too.
    */
   private ProcessorUnavailableException stop(Attempt attempt) {
     var position = attempt.position;
@@ -181,7 +187,8 @@ final class PartitionWriter {
                 var passed = row.hasPassed(last(records)) ? row : row.passing(last(records), -1);
                 long end = passed.nextOffset();
                 var stored = new Rejection(first, end - 1, EndedTransactionException.REASON);
-                // The statement may have committed the row without its postponed rejections.
+                // Store the postponed rejections now, because the writer's statement may have
+                // committed the offset row without them.
                 var from =
                     attempt.postponed == null
                         ? row
@@ -227,8 +234,8 @@ final class PartitionWriter {
   }
 
   /**
-   * The offset after the last delivered record, including this process's own writes unless a rewind
-   * or a truncation has happened since.
+   * The offset after the last delivered record. This includes the records that this process has
+   * written but not yet committed to Kafka, unless a rewind or a log truncation has happened since.
    */
   private long deliveredOffset(InputPosition position, Optional<StoredOffset> row) {
     var own = written;
@@ -243,8 +250,8 @@ final class PartitionWriter {
   }
 
   /**
-   * One transaction for the leading records of a list. Those records are either all new, or all
-   * already processed.
+   * One database transaction, which covers a prefix of {@code records}. The records of that prefix
+   * are either all new, or all already processed.
    */
   private final class Attempt {
 
@@ -256,7 +263,10 @@ final class PartitionWriter {
     /** The offset at which the partition's row is expected to be. */
     private final long first;
 
-    /** The number of records that this transaction covers; 0 if it only moves the row back. */
+    /**
+     * The number of leading records that this transaction covers; 0 if it only moves the offset row
+     * back after a log truncation.
+     */
     private int end;
 
     private int applied;
@@ -341,8 +351,8 @@ final class PartitionWriter {
         EndedTransactionException.requireNoneIn(
             rejections, position.partition().toString(), tables);
       }
-      // If an offset committed by a worker has moved back, Kafka has lost the later dead letters
-      // too.
+      // Also repeat the rejections whose dead letters were already committed. If an offset that a
+      // worker committed has moved back, Kafka has lost the later dead letters too.
       if (position.deliveredOffset() > 0 && records.get(0).original().isEmpty()) {
         rejections.addAll(unapplied.committed(connection, first, last(taken()).offset()));
       }
@@ -351,8 +361,9 @@ final class PartitionWriter {
     }
 
     /**
-     * Returns the end of a truncated log, from which records are new although the row has passed
-     * their offsets. Fails if the first record is one of those.
+     * Returns the offset at which the log was truncated, or {@code Long.MAX_VALUE} if it was not.
+     * Records from that offset on are new, although the offset row has passed them. Fails if the
+     * first record is one of these new records.
      */
     private long requireBelowTruncation(Connection connection, StoredOffset row)
         throws SQLException, ProcessorUnavailableException {
@@ -366,9 +377,9 @@ final class PartitionWriter {
     }
 
     /**
-     * After a log truncation, moves the row back to just after the last delivered record. Writes no
-     * record, because a rejected record would roll back the move, and the rejection could then not
-     * be stored.
+     * After a log truncation, moves the offset row back to just after the last delivered record.
+     * This transaction writes no record. A rejected record would roll back the move, and its
+     * rejection could then not be stored.
      */
     private Delivery moveBack(Connection connection, StoredOffset row) throws SQLException {
       long delivered =
@@ -410,9 +421,10 @@ final class PartitionWriter {
     }
 
     /**
-     * Marks already processed records as not delivered if the offset has no delivery metadata,
-     * because a tool set that offset, possibly to before the stage's start. After a crash they do
-     * count as delivered, because Kafka has not counted them yet.
+     * Marks already processed records as skipped instead of delivered, if the group's committed
+     * offset has no delivery metadata. Such an offset was set by a tool, and may lie before the
+     * first record that the stage processed. Records that are repeated after a crash do count as
+     * delivered, because that count was never committed to Kafka.
      */
     private void leaveOut(List<? extends InputRecord> earlier) {
       if (position.deliveredOffset() == 0 && position.rewind().number() == 0) {
@@ -453,8 +465,10 @@ final class PartitionWriter {
     }
 
     /**
-     * Calls the writer, and returns the number of records written. Ends early if the records are
-     * slow, except for replayed dead letters, which have all been claimed already.
+     * Calls the writer, and returns the number of records written. With {@link
+     * Grouping#ABOUT_A_SECOND}, a writer that takes single records is stopped after about a second.
+     * It is not stopped if the records include replayed dead letters, because this transaction has
+     * already claimed all of them.
      */
     private int write(
         List<InputRecord> due, Transaction transaction, JdbcBatchWriter target, Connection guarded)

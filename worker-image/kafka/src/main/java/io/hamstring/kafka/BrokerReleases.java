@@ -42,8 +42,9 @@ record BrokerReleases(Admin admin, ClientProperties properties) {
   }
 
   /**
-   * Whether every broker is known to predate the bug. False if any is offline or unresponsive,
-   * because it may have been upgraded.
+   * Whether every broker is known to run a release older than 4.3, which cannot lose transaction
+   * markers. Returns false if a broker is offline or unresponsive, because that broker may have
+   * been upgraded.
    */
   boolean areAllOlder(Set<Partition> written) {
     try {

@@ -54,10 +54,13 @@ final class ChangelogAdmin {
   private record KnownSettings(String topicId, ChangelogSettings settings, long until) {}
 
   /**
-   * The timeouts of the reads. They outlast a client, because it is replaced after a failure.
+   * The timeouts of the admin requests. They are kept outside the admin client, which is replaced
+   * after a failure.
    *
-   * @param ranges also limits one call of {@link ChangelogFetch}
-   * @param logEnds short at first, because restores wait for this request
+   * @param topics for requests about a topic and its configuration
+   * @param ranges for reading offset ranges; also limits one run of {@link ChangelogFetch}
+   * @param logEnds for reading log ends; starts at only one second, because restores wait for this
+   *     request
    */
   record Timeouts(AdaptiveTimeout topics, AdaptiveTimeout ranges, AdaptiveTimeout logEnds) {
 
@@ -77,8 +80,8 @@ final class ChangelogAdmin {
   private final Map<String, KnownSettings> knownSettings = new HashMap<>();
 
   /**
-   * The partitions that had no leader in their topic's latest description. A longer timeout would
-   * not help them.
+   * The partitions that had no leader in their topic's latest description. Their slow requests do
+   * not raise the timeouts, because more time would not help.
    */
   private final Set<TopicPartition> withoutLeader = new HashSet<>();
 
@@ -100,6 +103,7 @@ final class ChangelogAdmin {
   }
 
   /**
+   * Checks that a changelog partition exists and that the worker is allowed to read and write it.
    * See {@link ChangelogReader#check}.
    *
    * @param ownsTopic whether the worker is allowed to update a config set by an earlier release
@@ -204,7 +208,7 @@ final class ChangelogAdmin {
         create(changelog, partitions);
       }
     } catch (KafkaException refused) {
-      // If another instance was faster, the next check finds the topic.
+      // If another instance has created the topic or its partitions first, the next check succeeds.
       throw missing(changelog, refused);
     }
   }
@@ -257,7 +261,10 @@ final class ChangelogAdmin {
     return ranges;
   }
 
-  /** The timeout of {@link #ranges}. The caller adapts it. */
+  /**
+   * The timeout of {@link #ranges}. The caller must report how long the leaders took, so that the
+   * timeout adapts.
+   */
   AdaptiveTimeout rangeTimeout() {
     return timeouts.ranges;
   }

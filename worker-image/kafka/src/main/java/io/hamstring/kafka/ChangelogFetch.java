@@ -24,16 +24,17 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One call of {@link KafkaChangelogReader#read}. It never blocks for a single partition: each one
- * is fetched as soon as its leader has reported the high watermark.
+ * Fetches changelog records for one call of {@link KafkaChangelogReader#read}. Each partition is
+ * fetched as soon as its leader has reported the high watermark, so a slow leader does not block
+ * the other partitions.
  */
 final class ChangelogFetch {
 
   private static final Duration POLL = Duration.ofMillis(10);
 
   /**
-   * How long fetching continues while another partition waits for this call to return, because each
-   * new call costs round trips.
+   * How long fetching continues once another partition is waiting for the read to return. The read
+   * does not return immediately, because starting the next read costs round trips.
    */
   private static final Duration GRACE = Duration.ofMillis(250);
 

@@ -5,10 +5,9 @@ import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import java.time.Duration;
 
 /**
- * How long a commit is retried. The client itself retries after transient errors of the
- * coordinators, until a call times out. The monitoring sink repeats such calls for {@code
- * timeouts.commitRetry}, because it has already inserted its rows. Other stages give up after one
- * call.
+ * The retry limit for a commit. The Kafka client retries transient coordinator errors itself, until
+ * the call times out. Most stages then give up. The monitoring sink has already inserted its rows,
+ * so it repeats the call until {@code timeouts.commitRetry} has passed.
  *
  * @param callTimeout the client's {@code max.block.ms}
  * @param calls how many calls of one transaction may time out
@@ -27,17 +26,20 @@ record CommitRetry(Duration callTimeout, long calls) {
     return new CommitRetry(Duration.ofMillis(window / calls), calls);
   }
 
-  /** The retries of one transaction. */
+  /** Creates the retry budget that all calls of one transaction share. */
   Window newWindow() {
     return new Window(calls);
   }
 
-  /** The retries for a call that is not part of a commit, and therefore has its own time limit. */
+  /**
+   * Creates the retry budget for a call that is not part of a commit. The call is retried for about
+   * {@code limit}.
+   */
   Window newWindow(Duration limit) {
     return new Window(limit.dividedBy(callTimeout));
   }
 
-  /** Counts the calls that time out. Not thread-safe. */
+  /** A retry budget: the number of calls that may still time out. Not thread-safe. */
   static final class Window {
 
     private long callsLeft;

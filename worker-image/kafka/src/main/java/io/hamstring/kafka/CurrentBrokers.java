@@ -25,8 +25,8 @@ import org.apache.kafka.common.Node;
 public final class CurrentBrokers {
 
   /**
-   * The number of brokers that must respond. If one broker is stale, at least one of two is
-   * current.
+   * The number of brokers that must respond with their list of brokers. If one broker is cut off
+   * from the controller, at least one of the two lists is up to date.
    */
   private static final int WITNESSES = 2;
 
@@ -36,8 +36,9 @@ public final class CurrentBrokers {
   private CurrentBrokers() {}
 
   /**
-   * Connects to the brokers that are listed by two different brokers, or to the only broker. Blocks
-   * until they respond.
+   * Creates an admin client that bootstraps only from brokers that two different brokers list as
+   * cluster members. In a single-broker cluster, it uses that broker. Blocks until the brokers
+   * respond.
    *
    * @throws KafkaException if too few brokers respond
    */
@@ -111,14 +112,14 @@ public final class CurrentBrokers {
   }
 
   /**
-   * Requests the current partition count of topics from these brokers. It connects when it is first
-   * used. Used by one thread at a time.
+   * Reads the partition count of topics through {@link CurrentBrokers#connect}, which bypasses a
+   * stale broker. Connects on first use. Used by one thread at a time.
    */
   static final class PartitionCounts implements AutoCloseable {
 
     /**
-     * How long a client is reused for a series of requests. A new client verifies the brokers
-     * again.
+     * How long an admin client is reused. It is then replaced, because only a new client checks
+     * again which brokers are stale.
      */
     private static final Duration MAX_CLIENT_AGE = Duration.ofSeconds(10);
 
@@ -130,7 +131,10 @@ public final class CurrentBrokers {
       this.adminSettings = adminSettings;
     }
 
-    /** Blocks until a broker responds, or throws a {@code KafkaException}. */
+    /**
+     * Returns the topic's partition count. Blocks until a broker responds, or throws a {@code
+     * KafkaException}.
+     */
     int of(String topic) {
       if (admin == null || System.nanoTime() - connectedAt > MAX_CLIENT_AGE.toNanos()) {
         close();

@@ -35,12 +35,14 @@ record CurrentLogEndReader(Supplier<Map<String, Object>> settings) {
 
   private static final Logger LOG = LoggerFactory.getLogger(CurrentLogEndReader.class);
 
-  /** Limits the attempts, because each new client may pick the stale broker again. */
+  /**
+   * The maximum number of admin clients to try. Each new client may pick the stale broker again.
+   */
   private static final int MAX_CLIENTS = 6;
 
   /**
-   * The number of brokers that must respond. If one broker is stale, at least one of two is
-   * current.
+   * The number of brokers that must report their leader epochs. If one broker is stale, at least
+   * one of the two responses is up to date.
    */
   private static final int MIN_BROKERS = 2;
 
@@ -126,8 +128,8 @@ record CurrentLogEndReader(Supplier<Map<String, Object>> settings) {
   }
 
   /**
-   * Allows for three logins by a new client: at the bootstrap server, at an arbitrary broker, and
-   * possibly at a leader.
+   * The timeout for a new admin client's first call. It allows for three logins: at the bootstrap
+   * server, at an arbitrary broker, and possibly at a leader.
    */
   private Duration firstCallTimeout() {
     return requestTimeout().multipliedBy(3);

@@ -39,8 +39,8 @@ record DatabaseResume(Admin admin, WorkerSettings.Stage stage, OffsetStoringProc
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
   /**
-   * Returns a step to run before each group join. It resumes from the database, and does nothing
-   * after its first success.
+   * Returns a step to run before each group join. The step moves the group's offsets back to those
+   * stored in the database. After its first success, it does nothing.
    */
   static Runnable once(WorkerSettings settings, OffsetStoringProcessor sink) {
     var isDone = new AtomicBoolean();

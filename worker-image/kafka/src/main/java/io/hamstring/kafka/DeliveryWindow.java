@@ -8,9 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Keeps a fast sender from running far ahead of the broker. The client's buffer limits only the
- * bytes of records, not the objects that it keeps for each one until it is acknowledged. With small
- * records, these would fill the heap. Used by one thread at a time.
+ * Limits the number of unacknowledged records by blocking the sender. The producer's buffer limits
+ * only the bytes of records, but the producer also keeps several objects per record until it is
+ * acknowledged. With small records, these objects would fill the heap. Used by one thread at a
+ * time.
  */
 final class DeliveryWindow {
 

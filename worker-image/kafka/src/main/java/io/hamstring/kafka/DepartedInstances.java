@@ -20,15 +20,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fences a library application's instances that have left the group, if newly assigned partitions
- * are blocked by an open transaction. In a pipeline, the operator does this. Never blocks on the
- * brokers. Thread-safe.
+ * Fences the producers of application instances that have left the group. This aborts their open
+ * transactions, which block newly assigned partitions. Only the library uses this class; in a
+ * pipeline, the operator fences workers. Never blocks on the brokers. Thread-safe.
  */
 final class DepartedInstances {
 
   private static final Logger LOG = LoggerFactory.getLogger("io.hamstring.worker.recovery");
 
-  /** The delay before the first search, within which a live owner's last commit completes. */
+  /**
+   * The delay before the first search for instances that have left the group. It gives a previous
+   * owner that is still running time to complete its last commit.
+   */
   private static final Duration FIRST_SEARCH_DELAY = Duration.ofMillis(300);
 
   private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(2);
@@ -42,16 +45,17 @@ final class DepartedInstances {
   private final Duration transactionTimeout;
 
   /**
-   * The current wait, or null if no partition is blocked. A race between two threads only repeats a
-   * search or a log message.
+   * The period during which partitions are currently blocked, or null if none is. If two threads
+   * race to update this field, a search or a log message is merely repeated.
    */
   private volatile Wait current;
 
   /**
    * A period during which new partitions are blocked by an open transaction.
    *
-   * @param since on the monotonic clock, like {@code nextSearchAt}
-   * @param problem null until the wait has outlasted the transaction timeout
+   * @param since the start of the period, from {@link System#nanoTime}
+   * @param nextSearchAt when to search for departed instances again, on the same clock
+   * @param problem null until the period has outlasted the transaction timeout
    */
   private record Wait(
       Set<Partition> partitions,
@@ -143,8 +147,9 @@ final class DepartedInstances {
   }
 
   /**
-   * Whether the description shows this member with its new partitions. A stale coordinator's
-   * description does not, and it also omits members that have joined since.
+   * Whether the group description is up to date, meaning that it shows this member with its new
+   * partitions. A stale coordinator's description must not be used, because it omits members that
+   * joined recently.
    */
   static boolean isCurrent(
       ConsumerGroupDescription group, String memberId, Set<Partition> newPartitions) {

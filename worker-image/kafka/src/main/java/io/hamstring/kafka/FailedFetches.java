@@ -12,10 +12,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Handles records that the client cannot read although they may be intact, for example because a
- * compression library fails to load. The client fails on every poll until it drops these records,
- * which it does only when it reads from another offset. The partition is therefore moved forward
- * for one poll, whose result is discarded. Not thread-safe.
+ * Handles records that the Kafka consumer cannot read although they may be intact, for example
+ * because a compression library fails to load. Not thread-safe.
+ *
+ * <p>The consumer fails on every poll until it drops the fetched records, and it drops them only
+ * when it reads from another offset. This class therefore seeks the partition forward by one
+ * offset, discards the partition's result in the next poll, and seeks back.
  */
 final class FailedFetches {
 
@@ -29,7 +31,10 @@ final class FailedFetches {
     this.pausedPartitions = pausedPartitions;
   }
 
-  /** Whether the failure belongs to a partition whose result is discarded. */
+  /**
+   * Whether the failure belongs to a partition that {@link #handle} has temporarily moved forward.
+   * That partition's poll result is discarded.
+   */
   boolean isMoved(RuntimeException failure) {
     return KafkaErrorClassifier.partitionOf(failure, moved.keySet()).isPresent();
   }
@@ -59,7 +64,10 @@ final class FailedFetches {
         + "; zstd and snappy need their native library and a writable folder for temporary files, and then a restart";
   }
 
-  /** Forgets partitions that were moved or reassigned. */
+  /**
+   * Cancels the pending seek back for partitions that the caller has repositioned, or that were
+   * reassigned.
+   */
   void forget(Collection<TopicPartition> partitions) {
     moved.keySet().removeAll(partitions);
   }

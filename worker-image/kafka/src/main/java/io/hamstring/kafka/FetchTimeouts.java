@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects repeated fetch timeouts from a broker. The client silently reconnects and retries, so
- * this class compares the client's request and response counts for each broker.
+ * this class compares the client's request and response counts for each broker. Not thread-safe.
  *
- * <p>A quota, a long wait for records and paused partitions also make a broker appear silent. Only
- * after a timeout, however, does the next silence begin immediately and with more unanswered
- * requests. Not thread-safe.
+ * <p>A period without responses does not prove a timeout, because quotas, long polls and paused
+ * partitions cause such periods too. A timeout is counted only if the next such period follows
+ * immediately, and the number of unanswered requests has grown.
  */
 final class FetchTimeouts {
 
@@ -103,7 +103,7 @@ final class FetchTimeouts {
     private long answeredAt;
 
     /**
-     * The time of the latest sample taken during a silence, meaning no response for half the
+     * When a sample last found the broker silent, meaning that it had not responded for half the
      * request timeout.
      */
     private long silentAt;

@@ -21,10 +21,16 @@ import org.apache.kafka.common.config.TopicConfig;
 /** Finds partitions that refuse writes because too few of their replicas are in sync. */
 record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
 
-  /** Short, because a recovery waits for the answer. */
+  /**
+   * The initial timeout of the admin requests. It is short, because the worker's recovery waits for
+   * the response.
+   */
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The upper limit for slow brokers, from which a new client needs five responses. */
+  /**
+   * The limit to which the timeout grows for slow brokers. A new admin client needs five responses
+   * within this time.
+   */
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(16);
 
   /** Returns a check of the worker's output topics, which uses a new admin client each time. */

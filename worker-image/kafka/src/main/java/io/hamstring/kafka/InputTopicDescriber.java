@@ -19,8 +19,10 @@ import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Describes a worker's input topics and their cluster. That takes three requests by name, but only
- * one by topic ID, because a known ID also proves that the cluster is the same. Thread-safe.
+ * Describes a worker's input topics and their cluster. Thread-safe.
+ *
+ * <p>Describing the topics by name takes three requests. Once their IDs are known, one request by
+ * ID is enough, because a matching topic ID also proves that the cluster is the same.
  */
 final class InputTopicDescriber {
 

@@ -13,10 +13,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Prevents a commit for an input topic that was recreated. The consumer keeps its position in a
- * recreated topic, and older brokers accept its offsets. Because the consumer fetches by topic ID,
- * it can reach the new topic only after a metadata update, so the IDs are compared only then.
- * Thread-safe.
+ * Prevents an offset commit for an input topic that was deleted and recreated. The consumer keeps
+ * its position in a recreated topic, and older brokers accept the commit. Thread-safe.
+ *
+ * <p>The topic IDs are compared only after a metadata update. The consumer fetches by topic ID, so
+ * it cannot reach the new topic earlier.
  */
 final class InputTopicIds {
 
@@ -25,8 +26,8 @@ final class InputTopicIds {
   private final Map<String, KnownId> known = new ConcurrentHashMap<>();
 
   /**
-   * One ID holder per topic, shared by its records, because some are fetched before the ID is
-   * known.
+   * The topic ID for each topic's records, by topic name. The records share a mutable reference,
+   * because some are fetched before the ID is known.
    */
   private final Map<String, AtomicReference<String>> idsForRecords = new ConcurrentHashMap<>();
 

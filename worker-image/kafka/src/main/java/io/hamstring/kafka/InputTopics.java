@@ -21,7 +21,10 @@ record InputTopics(
     return leaders.containsKey(partition);
   }
 
-  /** Whether both descriptions have the same topic, and the same leader or none. */
+  /**
+   * Whether this description and {@code other} agree on the partition's topic (ID and partition
+   * count) and on its leader. Also true if the partition has no leader in either.
+   */
   boolean hasSameLeader(Partition partition, InputTopics other) {
     var topic = summaries.get(partition.topic());
     return topic != null

@@ -38,8 +38,8 @@ final class KafkaChangelogReader implements ChangelogReader {
   private final boolean createsTopics;
 
   /**
-   * The clients, or null while they are in use, so that {@link #close} never closes them during a
-   * call.
+   * The admin client and the consumer, or null while a call is using them. This keeps {@link
+   * #close} from closing them during a call.
    */
   private final AtomicReference<Clients> idleClients = new AtomicReference<>();
 
@@ -176,8 +176,8 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   /**
-   * Wraps a failure as {@code TRANSPORT_LOST}, because not even a wrong password proves that the
-   * changelog is unusable.
+   * Wraps any failure as {@code TRANSPORT_LOST}, like a broker outage. This includes a wrong
+   * password, which does not prove that the changelog is unusable.
    */
   static KafkaCallException unanswered(Throwable failure) {
     var detail = KafkaErrorClassifier.brokenLibrary(failure).orElse(failure.getMessage());

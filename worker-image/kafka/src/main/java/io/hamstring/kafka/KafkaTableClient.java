@@ -53,7 +53,8 @@ final class KafkaTableClient implements TableClient {
     // Fetch from the leader, because a follower learns the high watermark later, which would delay
     // the input.
     settings.remove("client.rack");
-    // A fetch returns with the first new row or marker, and waits long while the table is idle.
+    // Return a fetch as soon as there is a new row or transaction marker. While the table is idle,
+    // the broker holds each fetch for a second.
     settings.put("fetch.min.bytes", 1);
     settings.put("fetch.max.wait.ms", 1_000);
     settings.put("retry.backoff.ms", 100);

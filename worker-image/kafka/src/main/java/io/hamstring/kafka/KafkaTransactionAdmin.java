@@ -50,8 +50,9 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   private boolean hasLostConnection;
 
   /**
-   * The producer of an interrupted marker commit, or null. That commit must be finished first,
-   * because any other action would abort its transaction.
+   * The producer whose empty transaction in {@link #writeMarkers} was interrupted before its commit
+   * completed, or null. The next call completes that commit first, because any other request would
+   * abort the transaction.
    */
   private CoordinatorRequests.Producer unfinishedCommit;
 
@@ -120,8 +121,9 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
           return Outcome.ABORTED;
         }
         case ONGOING -> {
-          // Abort with a single attempt, because a successful InitProducerId erases the outcome.
-          // Without this request, the transaction is aborted at its timeout.
+          // Abort the transaction with a single InitProducerId request. Do not retry it, because a
+          // successful request erases the outcome. If the request is not supported, Kafka aborts
+          // the transaction at its timeout.
           if (whyNoMarkers().isEmpty()) {
             connect(callTimeout).tryInit();
           }
@@ -205,8 +207,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   }
 
   /**
-   * Writes markers through an empty transaction, and fails if a leader changed meanwhile. The
-   * coordinator skips no marker as long as it sees the same leaders.
+   * Writes markers to the partitions by committing or aborting an empty transaction. Fails if a
+   * leader changed in the meantime, because the coordinator may then have skipped a marker.
    */
   private void writeMarkers(
       CoordinatorRequests requests, Set<Partition> partitions, boolean hasGroup, boolean commits) {
@@ -321,8 +323,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
           FailureKind.TRANSPORT_LOST, whyNoMarkers().orElseThrow(), unsupported);
     } catch (RuntimeException failure) {
       closeCoordinator();
-      // Keep the admin client after a short call times out, so that a slow login can complete for
-      // the next call.
+      // Keep the admin client if a call with its own short timeout has timed out, so that a slow
+      // login can complete for the next call.
       if (timeout == null || !KafkaErrorClassifier.isTimeout(failure)) {
         // The next attempt gets new metadata, and reads the credentials again.
         disconnect();

@@ -25,7 +25,10 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  */
 final class LibraryProperties {
 
-  /** Shorter than Kafka's 45 s, because no operator removes a dead instance from the group. */
+  /**
+   * The default {@code session.timeout.ms}. It is shorter than Kafka's 45 seconds, because the
+   * library has no operator that removes a dead instance from the group.
+   */
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Map<String, String> FIXED_VALUES =
@@ -141,8 +144,8 @@ final class LibraryProperties {
   }
 
   /**
-   * The properties for one client. Names that no client knows belong to plug-ins, so they are
-   * passed to every client.
+   * Returns the properties for the consumer or the producer, omitting those that only the other
+   * client knows. A property that neither client knows belongs to a plug-in, and is passed to both.
    */
   private Map<String, String> forClient(Set<String> ownNames, Set<String> otherNames) {
     var own = new TreeMap<>(remaining);

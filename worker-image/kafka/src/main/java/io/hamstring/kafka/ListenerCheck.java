@@ -29,7 +29,10 @@ final class ListenerCheck {
   private static final int HEADER_LENGTH = 10;
   private static final Pattern ADDRESS = Pattern.compile("(.*://)?(?<host>.+):(?<port>\\d+)");
 
-  /** The trailing line breaks make an HTTP server respond. */
+  /**
+   * The client ID of the test request. It ends with an empty line, so that an HTTP server responds
+   * too.
+   */
   private static final byte[] CLIENT_ID = "hamstring\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /**

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the TLS and SASL handshakes complete within the {@link ConnectTimeouts}. If not,
- * new clients use Kafka's longer defaults. These are not used all the time, because a client
- * waiting for a lost node is slow to discover new leaders. Thread-safe.
+ * Tracks whether the TLS and SASL handshakes complete within the short {@link ConnectTimeouts}. If
+ * not, new clients use Kafka's longer default timeouts. The short timeouts are preferred, because a
+ * client that is waiting for a lost node is slow to discover new leaders. Thread-safe.
  */
 final class LoginSpeed {
   private static final Logger LOG = LoggerFactory.getLogger(LoginSpeed.class);
@@ -31,8 +31,8 @@ final class LoginSpeed {
   }
 
   /**
-   * Connects to all brokers with the short timeouts. An outage is indistinguishable from a slow
-   * login until it ends.
+   * Updates {@link #isSlow()} by connecting to all brokers with the short timeouts. A broker outage
+   * also counts as a slow login, because the two cannot be told apart until the outage ends.
    */
   void measure(ClientProperties properties) {
     var settings = properties.with(new LoginSpeed(false)).admin();
@@ -50,7 +50,8 @@ final class LoginSpeed {
   }
 
   private static boolean timesOut(Map<String, Object> settings) {
-    // This request goes to each broker, needs no permission, and finds nothing.
+    // Use a request that goes to every broker and requires no permission. Its filter matches no
+    // transaction.
     var nothing =
         new ListTransactionsOptions()
             .filterProducerIds(List.of(Long.MAX_VALUE))

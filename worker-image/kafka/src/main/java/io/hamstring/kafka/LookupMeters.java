@@ -22,7 +22,7 @@ public final class LookupMeters {
     this.loop = loop;
   }
 
-  /** Registers nothing for a stage without tables. */
+  /** Registers the meters of the loop's lookup tables. Does nothing for a stage without tables. */
   public static void register(MeterRegistry registry, ProcessingLoop loop) {
     var first = loop.reportExtensions().lookup();
     if (first == null) {
@@ -78,7 +78,10 @@ public final class LookupMeters {
     return value.applyAsDouble(loop.reportExtensions().lookup());
   }
 
-  /** The full name of a meter, after removing an earlier meter with this name and these tags. */
+  /**
+   * Removes any existing meter with this name and these tags, and returns the full name for the new
+   * meter.
+   */
   private String unused(String name, Tags tags) {
     registry.find(PREFIX + name).tags(tags).meters().forEach(registry::remove);
     return PREFIX + name;

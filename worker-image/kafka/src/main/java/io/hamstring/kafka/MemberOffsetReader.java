@@ -16,13 +16,16 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 
 /**
- * Reads committed offsets through the consumer, and therefore from the member's own group
- * coordinator. It also tracks their leader epochs, because the consumer stores them and then
- * ignores all metadata with a lower epoch.
+ * Reads committed offsets through the consumer, so that the response comes from the member's own
+ * group coordinator. Also tracks the leader epochs of these offsets, because the consumer remembers
+ * them and then ignores all metadata with a lower epoch.
  */
 final class MemberOffsetReader {
 
-  /** The first wait for a response, which equals the poll timeout of a busy worker. */
+  /**
+   * How long the first {@link #poll} of a request waits for the response. It equals the poll
+   * timeout of a busy worker.
+   */
   private static final Duration FIRST_WAIT = Duration.ofMillis(10);
 
   private static final Duration MAX_WAIT = Duration.ofMillis(50);
@@ -30,14 +33,14 @@ final class MemberOffsetReader {
   private static final Duration FIRST_TURN = Duration.ofSeconds(1);
 
   /**
-   * A pending request that has not been polled for this long can be replaced by a request for other
-   * partitions.
+   * If {@link #poll} has not been called for the pending request for this long, a request for other
+   * partitions may replace it.
    */
   private static final Duration IDLE_TURN = Duration.ofMillis(500);
 
   /**
-   * A pending request is abandoned after this long without a call, because the caller has given up
-   * or the process was paused.
+   * The longest time between two calls of {@link #poll}. After a longer gap the pending request is
+   * abandoned, because the caller has given up or the process was paused.
    */
   private static final Duration MAX_GAP = Duration.ofSeconds(2);
 
@@ -46,7 +49,10 @@ final class MemberOffsetReader {
   private final Consumer<byte[], byte[]> consumer;
   private final Map<Partition, Integer> highestEpochs = new ConcurrentHashMap<>();
 
-  /** The partitions that await a response, or none. A classic consumer keeps only one request. */
+  /**
+   * The partitions of the pending request; empty if there is none. A consumer with the classic
+   * protocol keeps only one such request.
+   */
   private Set<Partition> pending = Set.of();
 
   private long pendingSince;
@@ -59,8 +65,9 @@ final class MemberOffsetReader {
   private final AdaptiveTimeout turn = new AdaptiveTimeout(FIRST_TURN);
 
   /**
-   * The sets whose requests may still be in flight after they were abandoned. The client would
-   * continue such a request, so the next response for the set can be outdated.
+   * The partition sets of abandoned requests, which may still be in flight. The consumer reuses an
+   * in-flight request for the same set, so the next response for such a set can be outdated and is
+   * discarded.
    */
   private final Set<Set<Partition>> abandoned = new HashSet<>();
 
@@ -69,9 +76,11 @@ final class MemberOffsetReader {
   }
 
   /**
-   * Requests the offsets and waits briefly; call it repeatedly until there is a response. With the
-   * {@code consumer} protocol, a response that arrives between two calls is lost, so later waits
-   * are randomized to keep that from happening every time.
+   * Requests the committed offsets and waits up to 50 ms for the response. Returns empty if there
+   * is none yet, so call this method repeatedly.
+   *
+   * <p>With the {@code consumer} group protocol, a response that arrives between two calls is lost.
+   * Repeated calls therefore wait for a random time, so that this does not happen every time.
    */
   Optional<Map<Partition, CommittedOffset>> poll(Set<Partition> partitions) {
     long now = System.nanoTime();

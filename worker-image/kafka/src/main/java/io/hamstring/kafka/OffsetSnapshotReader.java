@@ -35,12 +35,16 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class OffsetSnapshotReader {
 
-  /** The longest wait for a partition that is described as having no leader. */
+  /**
+   * How long a read waits for the offsets of a partition that has no leader according to the
+   * metadata, in case one is being elected.
+   */
   private static final Duration ELECTION_WAIT = Duration.ofSeconds(1);
 
   /**
-   * Leaders get this multiple of the time that the other responses took, because a leader receives
-   * three requests, while the others can go to different brokers.
+   * The number of requests that a read sends to each leader. A read waits for the leaders at least
+   * this many times as long as its other requests took, because those can go to different brokers
+   * in parallel.
    */
   private static final int LEADER_REQUESTS = 3;
 
@@ -59,7 +63,7 @@ final class OffsetSnapshotReader {
   /**
    * A request to the leader of one partition.
    *
-   * @param topics the topics when it was sent
+   * @param topics the description of the input topics at the time of the request
    */
   private record RangeRequest(
       CompletableFuture<LeaderResponse> response,
@@ -113,8 +117,9 @@ final class OffsetSnapshotReader {
   }
 
   /**
-   * Returns empty if the brokers need longer than {@code wait}. The requests then continue, and
-   * open the connections for the next read.
+   * Reads a snapshot, or returns empty if the brokers need longer than {@code wait}. In that case
+   * the requests continue until {@code timeout}, so that the connections are open for the next
+   * read.
    */
   Optional<OffsetSnapshot> readIfQuick(Set<Partition> partitions, Duration wait, Duration timeout) {
     var limits = new ReadLimits(timeout, wait);
@@ -279,8 +284,9 @@ final class OffsetSnapshotReader {
   }
 
   /**
-   * Takes a leader's response. A request that has timed out is remembered, so that the next one
-   * gets more time.
+   * Returns a leader's response, or empty if the request timed out or the topic is missing or not
+   * authorized. A timed-out request stays in {@link #openRequests}, so that the next request gets a
+   * longer timeout.
    */
   private Optional<LeaderResponse> take(Partition partition, RangeRequest request) {
     Optional<LeaderResponse> response = Optional.empty();

@@ -14,7 +14,10 @@ import org.apache.kafka.common.KafkaException;
  */
 final class OutputPartitions {
 
-  /** Brokers learn of new partitions at slightly different times. */
+  /**
+   * How long to wait before checking again for a missing partition, because brokers learn of new
+   * partitions at slightly different times.
+   */
   static final Duration PROPAGATION_TIME = Duration.ofSeconds(1);
 
   private final ToIntFunction<String> cachedCount;
@@ -22,11 +25,15 @@ final class OutputPartitions {
   private final Duration propagationTime;
   private final Map<String, Integer> counts = new HashMap<>();
 
-  /** The partition count of each topic, once it has stayed the same for the propagation time. */
+  /**
+   * For each topic, the partition count that was found after waiting for the propagation time.
+   * While the count stays the same, a missing partition is rejected without another wait.
+   */
   private final Map<String, Integer> settledCounts = new HashMap<>();
 
   /**
-   * Both functions return the partition count of a topic, or throw a {@code KafkaException}.
+   * Creates the check. Both functions return the partition count of a topic, or throw a {@code
+   * KafkaException}.
    *
    * @param cachedCount uses the producer's metadata, which can be minutes old
    * @param currentCount sends a request on each call
@@ -44,7 +51,8 @@ final class OutputPartitions {
    * Checks the partition that a stage has chosen. A failed lookup is not the record's fault, so its
    * exception propagates.
    *
-   * @throws OutputRecordRejectedException if metadata requested during this call lacks it
+   * @throws OutputRecordRejectedException if freshly requested metadata does not contain the
+   *     partition
    */
   void require(OutputRecord output) {
     int partition = output.partition();

@@ -82,8 +82,9 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
   }
 
   /**
-   * Removes the owner of a partition from the group, unless a rebalance is in progress. The owner
-   * aborts its transaction and rejoins, by which time the new member has been assigned partitions.
+   * Removes the owner of a partition from the group, unless a rebalance is in progress. The removed
+   * worker aborts its transaction and rejoins. By then, Kafka has assigned partitions to the canary
+   * worker.
    */
   public void removeOwnerOf(Partition partition) {
     call(

@@ -201,7 +201,10 @@ public final class ReportMeters {
     return Tags.of("topic", partition.topic(), "partition", String.valueOf(partition.partition()));
   }
 
-  /** A row stays registered between updates, so that a concurrent scrape does not miss it. */
+  /**
+   * Creates a partition's gauge, which reads the latest report. The gauge therefore stays
+   * registered between updates, and a concurrent scrape does not miss it.
+   */
   private MultiGauge.Row<?> row(Tags partition, ToDoubleFunction<PartitionReport> value) {
     return MultiGauge.Row.of(
         partition,

@@ -29,8 +29,8 @@ import org.apache.kafka.common.TopicPartition;
 final class TableAdmin {
 
   /**
-   * After this wait, the metadata is checked for a cause, because the client retries a missing
-   * topic or leader until it times out.
+   * How long to wait for end offsets before checking the metadata for a missing topic or leader.
+   * The admin client would not report either cause, but retry until it times out.
    */
   private static final Duration EXPLAIN_AFTER = Duration.ofMillis(500);
 
@@ -160,7 +160,7 @@ final class TableAdmin {
     return admin;
   }
 
-  /** The next call uses a new client. */
+  /** Closes the admin client, so that the next call creates a new one. */
   void disconnect() {
     Optional.ofNullable(client.getAndSet(null)).ifPresent(AdminClients::close);
   }

@@ -38,8 +38,8 @@ final class TableConsumer {
   private static final Duration POLL = Duration.ofSeconds(5);
 
   /**
-   * A short poll timeout while positions are unknown, because a poll does not return early when the
-   * consumer finds the beginning of an empty partition.
+   * The poll timeout while the position of a partition is still unknown. It is short, because a
+   * poll does not return early when the consumer finds the beginning of an empty partition.
    */
   private static final Duration LOCATING_POLL = Duration.ofMillis(50);
 
@@ -52,7 +52,10 @@ final class TableConsumer {
   /** Set while the consumer is in use, so that it is never closed during a call. */
   private final AtomicBoolean inUse = new AtomicBoolean();
 
-  /** Where a new consumer continues. The leader epoch lets it detect a truncation. */
+  /**
+   * The position from which a replacement consumer resumes each partition. It includes the leader
+   * epoch, so that the consumer can detect a log truncation.
+   */
   private final Map<Partition, OffsetAndMetadata> positions = new HashMap<>();
 
   private Set<Partition> assigned = Set.of();
@@ -63,9 +66,9 @@ final class TableConsumer {
   private volatile boolean isClosed;
 
   /**
-   * Detects metadata updates, of which the consumer notifies its deserializers. The consumer keeps
-   * its positions in a recreated topic, but it fetches by topic ID, so it reaches the new topic
-   * only after such an update.
+   * A deserializer that detects metadata updates, which the consumer reports to its deserializers.
+   * After an update, the topic ID is checked, because the consumer would keep its positions in a
+   * recreated topic. It fetches by topic ID, so it cannot reach the new topic without an update.
    */
   private static final class MetadataWatch extends ByteArrayDeserializer
       implements ClusterResourceListener {
@@ -98,7 +101,8 @@ final class TableConsumer {
     } catch (OffsetOutOfRangeException lost) {
       return new PositionLost();
     } catch (RuntimeException failure) {
-      // A new consumer reads the credentials again, and repeats the records of a failed call.
+      // Close the consumer. Its replacement reloads the credentials, and fetches the records of the
+      // failed call again.
       disconnect();
       throw failure instanceof TableUnavailableException ? failure : failures.apply(failure);
     } finally {
@@ -137,7 +141,7 @@ final class TableConsumer {
     return rows(changes, count > assigned.size());
   }
 
-  /** Empty if the call times out or is woken up. */
+  /** Runs a consumer call, and returns empty if the call times out or is woken up. */
   private static <T> Optional<T> unlessCutShort(Supplier<T> query) {
     try {
       return Optional.of(query.get());

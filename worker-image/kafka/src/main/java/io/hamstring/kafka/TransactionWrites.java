@@ -22,8 +22,8 @@ final class TransactionWrites {
   private long sent;
 
   /**
-   * Avoids the map lookup for all but the first record of a batch. Used by the client's network
-   * thread only.
+   * The first acknowledged record of the most recently acknowledged partition. Further records of
+   * that partition skip the map lookup. Used only by the producer's network thread.
    */
   private RecordMetadata latest;
 

@@ -67,8 +67,8 @@ final class WriteProblems {
   }
 
   /**
-   * Distinguishes a transaction that a broker rejected from an outage, because both have the same
-   * recovery.
+   * Reports a failed transaction as a problem if a broker rejected it. Such a rejection would
+   * otherwise look like an outage, because both have the same failure kind and recovery.
    */
   void transactionFailed(KafkaCallException failure) {
     boolean looksLikeOutage =

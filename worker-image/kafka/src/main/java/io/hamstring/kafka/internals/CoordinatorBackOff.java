@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds an increasing backoff to a producer's retries of coordinator requests. The client always
- * sleeps for {@code retry.backoff.ms} between them. That value must be short, because most
- * transactions have to wait for the previous one, but a short backoff floods a coordinator that is
- * loading.
+ * Adds an increasing backoff to a producer's retries of coordinator requests. The producer always
+ * sleeps for {@code retry.backoff.ms} between retries. That value must be short, because most
+ * transactions have to wait for the previous one. However, a constant short backoff floods a
+ * coordinator that is loading.
  *
  * <p>Kafka has no setting for this, so this class wraps the private clock on which the producer's
  * network thread sleeps. If that fails, the backoff stays constant. Thread-safe.
@@ -25,8 +25,8 @@ public final class CoordinatorBackOff {
   private static final Logger LOG = LoggerFactory.getLogger(CoordinatorBackOff.class);
 
   /**
-   * Each pause is the sum of all earlier pauses divided by this value, which bounds the added
-   * delay.
+   * The next pause is the total of the earlier pauses divided by this value. A longer pause
+   * therefore adds at most an eighth to the time already spent waiting.
    */
   private static final int WAIT_DIVISOR = 8;
 

@@ -67,8 +67,9 @@ public final class CoordinatorRequests {
   public record Producer(long id, short epoch) {}
 
   /**
-   * Fences earlier producers. If a transaction is not complete, the result is empty, and the
-   * coordinator aborts the transaction unless it is being committed.
+   * Sends one InitProducerId request, which fences earlier producers. Returns empty if the
+   * coordinator is loading or a transaction is still incomplete. The coordinator aborts an
+   * incomplete transaction, unless it is already being committed.
    */
   public Optional<Producer> tryInit() {
     var request =
@@ -166,8 +167,8 @@ public final class CoordinatorRequests {
   }
 
   /**
-   * The leader epochs of these topics, including offline partitions, whose epochs also expose a
-   * stale leader.
+   * The leader epochs of these topics. Offline partitions are included, because their epochs also
+   * show that a former leader is stale.
    */
   Map<Partition, Integer> latestEpochs(Set<String> topics) {
     var epochs = new HashMap<Partition, Integer>();

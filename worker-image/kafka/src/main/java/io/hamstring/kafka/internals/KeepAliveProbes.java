@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Configures TCP keep-alive so that the kernel closes a client's idle connections to a lost node
- * within five seconds. Otherwise each of them costs a request timeout at its next use, long after
- * Kafka has chosen new leaders, and these waits add up along a pipeline. A slow or throttling
+ * within five seconds. Otherwise each such connection costs a request timeout at its next use, long
+ * after Kafka has chosen new leaders, and these waits add up along a pipeline. A slow or throttling
  * broker keeps its connections, because its kernel answers the probes.
  *
  * <p>Kafka enables keep-alive, but has no setting for its default delay of two hours. A metrics
@@ -37,12 +37,17 @@ public final class KeepAliveProbes implements MetricsReporter {
 
   private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
-  /** The client's selector while it is under construction, until its sensors exist. */
+  /**
+   * The Kafka selector that is currently being constructed, or null. It is kept here until its
+   * sensors exist.
+   */
   private final AtomicReference<Selector> starting = new AtomicReference<>();
 
   /**
-   * Hooks into the selector, which registers {@code connection-count} during construction and
-   * further metrics before it connects.
+   * Registers a listener for new connections with the client's selector. The selector is found
+   * through the {@code connection-count} metric, which it registers during construction. The
+   * listener is added on a later call, because the selector registers further metrics before it
+   * connects.
    */
   @Override
   public void metricChange(KafkaMetric metric) {
@@ -62,7 +67,10 @@ public final class KeepAliveProbes implements MetricsReporter {
     }
   }
 
-  /** Depending on the version, the metric's lambda holds the selector or an inner object of it. */
+  /**
+   * Extracts the selector from the lambda of its {@code connection-count} metric. Depending on the
+   * client version, the lambda captures the selector or one of its inner objects.
+   */
   private static Selector selectorOf(KafkaMetric connectionCount)
       throws ReflectiveOperationException {
     var captured = field(connectionCount.measurable(), "arg$1");

@@ -23,16 +23,16 @@ public final class Linkage {
   private Linkage() {}
 
   /**
-   * Why the requests cannot be used, with the remedy. The first call runs the check and logs a
-   * warning if it fails.
+   * Why the hand-written protocol requests cannot be used, with the remedy; empty if they work. The
+   * first call runs the {@link DryRun}, and logs a warning if it fails.
    */
   public static Optional<String> problem() {
     return Optional.ofNullable(problem);
   }
 
   /**
-   * Disables the requests. Can also be called after the dry run, because a real response can reach
-   * code that the dry run did not.
+   * Disables the hand-written protocol requests. This can also happen after a successful {@link
+   * DryRun}, because a real response can reach code that the dry run did not.
    */
   public static void failed(Throwable cause) {
     problem =

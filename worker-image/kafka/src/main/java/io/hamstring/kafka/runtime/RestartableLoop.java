@@ -41,7 +41,10 @@ public final class RestartableLoop {
   private volatile Goal goal = Goal.STOPPED;
   private boolean isRunUsed;
 
-  /** Whether a run's thread is alive. If so, that thread applies each change of {@link #goal}. */
+  /**
+   * Whether the thread of a {@link LoopRun} is alive. If so, that thread reacts to a changed {@link
+   * #goal} when its run ends.
+   */
   private boolean isActive;
 
   private OptionalLong closeDeadline = OptionalLong.empty();

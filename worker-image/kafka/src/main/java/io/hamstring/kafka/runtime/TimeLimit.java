@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Interrupts a call that has no timeout of its own. The interrupt never reaches a later call. */
+/**
+ * Interrupts a call that has no timeout of its own. The interrupt is cleared when the call returns,
+ * so it never affects the thread's later calls.
+ */
 public final class TimeLimit {
 
   private final Thread caller = Thread.currentThread();
