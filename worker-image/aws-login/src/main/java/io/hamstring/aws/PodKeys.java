@@ -16,8 +16,8 @@ public final class PodKeys implements Supplier<List<String>> {
   private final AwsCredentialsProvider provider =
       DefaultCredentialsProvider.builder()
           .asyncCredentialUpdateEnabled(true)
-          // Otherwise a single failure of the token service would switch the process to its node's
-          // role permanently.
+          // Disable reuse of the last provider. Otherwise a single failure of the token service
+          // would switch the process to its node's role permanently.
           .reuseLastProviderEnabled(false)
           .build();
 

@@ -1,5 +1,5 @@
 /**
- * IAM authentication for Amazon MSK. Kafka loads it by name, so other mechanisms load no AWS SDK
- * classes.
+ * IAM authentication for Amazon MSK. Kafka loads the callback handler by its class name, so a
+ * worker with another SASL mechanism loads no AWS SDK classes.
  */
 package io.hamstring.aws;

@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 public class FormatProcessor<S> implements StageProcessor<S> {
 
   /**
-   * A call accepts no more records once it has this much JSON, which the worker's memory budget
-   * does not count.
+   * The JSON size in bytes after which no more records are added to a call of the stage. It is
+   * limited here because the worker's memory budget does not count decoded JSON.
    */
   private static final int CALL_BYTES = 1 << 20;
 
@@ -52,9 +52,9 @@ public class FormatProcessor<S> implements StageProcessor<S> {
   private volatile OutputEncoder encoder;
 
   /**
-   * The maximum number of records to decode per call, for partitions whose stage recently processed
-   * only part of a batch, as a sidecar with one hot key does. Otherwise the remaining records would
-   * be decoded again for each call.
+   * The maximum number of records to decode per call, by partition. A partition gets a limit when
+   * the stage processes only part of a batch, as a sidecar with one hot key does. Without the
+   * limit, the remaining records would be decoded again for each call.
    */
   private final Map<Partition, Integer> limits = new ConcurrentHashMap<>();
 
@@ -93,7 +93,8 @@ public class FormatProcessor<S> implements StageProcessor<S> {
       try {
         int largeBytes = decodeSmallRecords(batch, records);
         if (records.isEmpty()) {
-          // The large record is decoded again afterwards, so that it uses no memory while waiting.
+          // The first record is large. Wait for a permit and only then decode it again, so that its
+          // JSON uses no memory during the wait.
           turn = large.toProcess(largeBytes);
           records.add(decoder.decode(batch.records().get(0)));
         }
@@ -110,7 +111,10 @@ public class FormatProcessor<S> implements StageProcessor<S> {
     }
   }
 
-  /** Adds the records of one call. Returns the size of a large record that follows them, or 0. */
+  /**
+   * Decodes the first records of the batch into {@code records}, for one call of the stage. If it
+   * stops at a large record, returns that record's JSON size, and otherwise 0.
+   */
   private int decodeSmallRecords(Batch batch, List<InputRecord> records)
       throws ProcessorUnavailableException, UndecidedFailureException, InterruptedException {
     int limit = Math.min(batch.size(), limits.getOrDefault(batch.partition(), batch.size()));
@@ -144,8 +148,8 @@ public class FormatProcessor<S> implements StageProcessor<S> {
           partial.failure(),
           partial.failedRecords());
     } catch (MismatchException mismatch) {
-      // The state after the earlier records is unknown, so fail them all and let the worker isolate
-      // the record.
+      // Fail all records of this call, because the stage's state before the invalid output is
+      // unknown. The worker then isolates the record that caused it.
       return new PartialResult<>(
           new Result.Builder().build(state), 0, mismatch, Math.max(1, partial.records()));
     }

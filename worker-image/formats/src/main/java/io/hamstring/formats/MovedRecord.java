@@ -6,8 +6,9 @@ import io.hamstring.stage.InputRecord;
 public interface MovedRecord extends InputRecord {
 
   /**
-   * The topic whose subjects are used to look up the record's schemas: {@link #firstTopic()}, or
-   * any input if that is unknown. The subject only selects the registry context.
+   * The topic whose subjects are used to look up the record's schemas. This is {@link
+   * #firstTopic()}, or any input topic if the first topic is unknown. Any input will do, because
+   * the subject only selects the registry context.
    */
   String schemaTopic();
 }

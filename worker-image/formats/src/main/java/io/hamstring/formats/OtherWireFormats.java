@@ -4,9 +4,9 @@ import io.hamstring.stage.InputRecord;
 import java.util.List;
 
 /**
- * Recognizes producers that do not put the schema ID in the standard prefix. A header alone proves
- * nothing, because applications copy headers into their outputs, so this class is used only to
- * explain a failure.
+ * Recognizes records whose producer did not put the schema ID in Confluent's standard prefix. This
+ * class is used only to explain a decoding failure. A schema ID header alone does not identify the
+ * format, because applications copy headers into their outputs.
  */
 final class OtherWireFormats {
 

@@ -23,7 +23,10 @@ import java.util.Locale;
  * byte, the ID of a schema in four bytes, and the content. A null key or value stays null.
  */
 public enum WireFormat {
-  /** A key whose schema allows only strings is passed as plain text, without JSON quotes. */
+  /**
+   * The record key. If its schema allows only strings, the key is passed as plain text, without
+   * JSON quotes.
+   */
   KEY,
   VALUE;
 

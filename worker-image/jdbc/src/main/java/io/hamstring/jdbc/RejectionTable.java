@@ -54,8 +54,9 @@ record RejectionTable(String name) {
   }
 
   /**
-   * Removes one offset using the latest committed rows, for a partition that this transaction
-   * locked after its first read.
+   * Removes one offset from the stored ranges, and returns whether it was there. Reads the latest
+   * committed rows, because this transaction's snapshot can predate its lock on the partition's
+   * offset row.
    */
   boolean removeLatest(Connection connection, PartitionKey key, long offset) throws SQLException {
     return !remove(connection, key, offset, offset, Dialect.of(connection).latestRows()).isEmpty();
@@ -99,8 +100,8 @@ record RejectionTable(String name) {
   }
 
   /**
-   * Escapes a reason to ASCII and truncates it, because it can quote characters that the database's
-   * encoding lacks.
+   * Escapes a reason to ASCII and truncates it to the column's length. A reason can quote
+   * characters that the database's encoding cannot store.
    */
   private static String storable(String reason) {
     var ascii =

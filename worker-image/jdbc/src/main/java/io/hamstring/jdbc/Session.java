@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A borrowed connection, and the sink's changes to it that outlive a transaction. The pool may
- * belong to the user's application, so the connection is aborted if the changes cannot be undone.
+ * Wraps a pooled connection, and undoes the session settings and locks that the sink has added to
+ * it. These would otherwise remain after the transaction, and affect the user's application if it
+ * shares the pool. If they cannot be undone, the connection is aborted.
  */
 final class Session {
 
@@ -19,7 +20,7 @@ final class Session {
   private final Deque<Undo> settings = new ArrayDeque<>();
   private final Deque<Undo> locks = new ArrayDeque<>();
 
-  /** Reverts one change. */
+  /** Restores one session setting, or releases one lock. */
   interface Undo {
     void run() throws SQLException;
   }

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns once per sink if a record can read from the snapshot taken for an earlier record in the
- * same transaction.
+ * Warns once per sink if several records share a REPEATABLE READ transaction in MySQL or MariaDB.
+ * Later records then read from the first record's snapshot, and can miss newer commits.
  */
 final class SharedSnapshotWarning {
 

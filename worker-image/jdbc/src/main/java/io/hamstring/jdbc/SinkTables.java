@@ -12,10 +12,11 @@ record SinkTables(OffsetTable offsets, RejectionTable rejections) {
   record Definition(String name, String probe, String ddl) {}
 
   /**
-   * Names the tables.
+   * Derives the table names from a prefix.
    *
-   * @param prefix the start of both names, perhaps with a schema
-   * @throws IllegalArgumentException if it is not a plain name
+   * @param prefix the start of both names, optionally qualified with a schema
+   * @throws IllegalArgumentException if the prefix is not an unquoted identifier of up to 50
+   *     characters
    */
   static SinkTables named(String prefix) {
     return new SinkTables(

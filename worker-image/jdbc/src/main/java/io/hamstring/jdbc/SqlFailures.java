@@ -32,8 +32,9 @@ final class SqlFailures {
   private static final String REJECTIONS = "(21|22|23|44|45)...|54000|P0001";
 
   /**
-   * The SQLSTATEs of constraints that depend on other rows. H2 uses 23506, and some databases
-   * report only 23000.
+   * The SQLSTATEs of unique, foreign key and exclusion violations. These depend on other rows, so
+   * the record is retried before it is rejected. H2 uses 23506, and some databases report only
+   * 23000.
    */
   private static final String CONFLICTS = "2350[356]|23P01|23000";
 
@@ -46,7 +47,8 @@ final class SqlFailures {
   /**
    * The SQLSTATEs that fail every record: a missing table, column, function, type, key or database,
    * types that do not fit, an exhausted sequence, a commit in a procedure, and server system
-   * errors. A syntax error is not among them, because some types report an invalid value as one.
+   * errors. Syntax errors are not included, because some data types report an invalid value as a
+   * syntax error.
    */
   private static final String MISCONFIGURATIONS =
       "42P01|42S0[24]|3F000|42S22|4270[234]|42725|42883|42804|42P1[08]|3D000|2200H|2D000|58...|"
@@ -80,8 +82,11 @@ final class SqlFailures {
   }
 
   /**
-   * The failure to report if the writer returned normally although its transaction must roll back.
-   * The record is not blamed if the database shows that the swallowed error had another cause.
+   * Returns the exception for a writer that returned normally although its transaction is marked
+   * rollback-only. This is a {@link RecordConflictException}, unless {@code error} shows that the
+   * record may not be at fault.
+   *
+   * @param error the database error that the writer caught, if known
    */
   static Exception swallowedRollback(Optional<SQLException> error) {
     var outcome = error.map(SqlFailures::outcomeOf).orElse(null);
@@ -155,10 +160,11 @@ final class SqlFailures {
   }
 
   /**
-   * The failure to report if the database rolled back the writer's transaction. If the writer
-   * caught the cause, its later exception may be only a consequence, so no record is blamed.
+   * Returns the exception for a transaction that the database rolled back while the writer was
+   * running, for example after a deadlock. No record is blamed, because an exception that the
+   * writer threw afterwards may be only a consequence of the rollback.
    *
-   * @param thrown null if the writer has returned
+   * @param thrown the writer's exception, or null if the writer returned normally
    */
   static SQLException rolledBack(Throwable thrown) {
     return find(SQLException.class, thrown)
@@ -175,8 +181,8 @@ final class SqlFailures {
   }
 
   /**
-   * Whether a table may be missing. Databases agree only on SQLSTATE class 42, which also includes
-   * missing permissions.
+   * Whether the failure may mean that a table is missing. Databases use different SQLSTATEs for
+   * this, so the check matches class 42, which also contains other errors.
    */
   static boolean isMissingTable(SQLException failure) {
     return stateOf(failure).startsWith("42")

@@ -45,7 +45,10 @@ final class SqlStage implements OffsetStoringProcessor {
     sink.init(context, tables);
   }
 
-  /** Also validates the statement, so that an error is reported before the first record arrives. */
+  /**
+   * Creates the sink's tables if they are missing. Also validates the configured statement, so that
+   * an error is reported before the first record arrives.
+   */
   @Override
   public void prepare() throws ProcessorUnavailableException {
     sink.prepare();

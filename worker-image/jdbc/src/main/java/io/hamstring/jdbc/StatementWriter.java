@@ -10,13 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one statement for each record, in a JDBC batch. Values are always bound.
+ * Runs one statement for each record, in a JDBC batch. Values are always bound as parameters.
  *
- * <p>The statement is prepared for one batch at a time. If it stayed prepared for longer, it would
- * keep a column's old type after a schema change, and would fail behind a connection pooler. If it
- * were not prepared, the server would parse it for each record.
+ * <p>In PostgreSQL, the statement is prepared on the server anew for each batch, so that it is not
+ * parsed for each record. If it stayed prepared for longer, it would keep a column's old type after
+ * a schema change, and would fail behind a connection pooler.
  *
- * @param preparesForEachBatch whether PostgreSQL parses it once for a batch, not for each record
+ * @param preparesForEachBatch whether to prepare the statement on the PostgreSQL server for each
+ *     batch
  */
 record StatementWriter(NamedStatement statement, boolean preparesForEachBatch)
     implements JdbcBatchWriter {

@@ -6,9 +6,10 @@ import io.hamstring.stage.InputRecord;
 /**
  * A partition's row in the offset table.
  *
- * <p>Rewind numbers increase, and only a higher number resets the row, so a frozen owner from
- * before a rewind cannot reset it again. The row stores the leader epoch of its last record,
- * because new records reuse offsets after an unclean leader election.
+ * <p>Each rewind has a higher number than the previous one, and only a higher number resets the
+ * row. A worker that was frozen during a rewind therefore cannot reset the row again. The row
+ * stores the leader epoch of its last record, because new records reuse offsets after an unclean
+ * leader election.
  *
  * @param nextOffset every record before this offset was applied or given up
  * @param leaderEpoch the leader epoch of the last such record, or -1
@@ -18,12 +19,18 @@ import io.hamstring.stage.InputRecord;
  */
 record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long lastRejection) {
 
-  /** A row that is new or was moved back. Stale rejections may remain for later offsets. */
+  /**
+   * Creates a row that is new or was moved back to {@code offset}. It is {@linkplain #isReset
+   * marked as reset}, because stale rejections may remain for later offsets.
+   */
   static StoredOffset resetTo(long offset, Rewind rewind) {
     return new StoredOffset(offset, -1, rewind.number(), Long.MAX_VALUE);
   }
 
-  /** This row marked as reset, so that stale rejections are cleared after it is moved back. */
+  /**
+   * Returns a copy that is {@linkplain #isReset marked as reset}. The mark makes a later
+   * transaction delete the stale rejections from the row's offset on.
+   */
   StoredOffset reset() {
     return at(nextOffset, Long.MAX_VALUE);
   }
@@ -43,8 +50,9 @@ record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long la
   }
 
   /**
-   * Whether the record was applied or given up. A lower offset with a higher epoch is a new record
-   * in a log that an unclean leader election has truncated.
+   * Whether this row's offset is past the record, meaning that the record was applied,
+   * dead-lettered or skipped. Returns false for a record with a higher leader epoch than the row.
+   * Such a record is new, and reuses an offset after an unclean leader election.
    */
   boolean hasPassed(InputRecord record) {
     return record.offset() < nextOffset && (leaderEpoch < 0 || record.leaderEpoch() <= leaderEpoch);

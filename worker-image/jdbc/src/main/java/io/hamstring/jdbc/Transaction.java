@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One database transaction on a borrowed connection. Used by one thread.
  *
- * <p>The user's code runs within a savepoint. If that is gone afterwards, a statement has ended the
- * transaction.
+ * <p>The user's code runs within a savepoint. If the savepoint no longer exists afterwards, one of
+ * the user's statements has committed or rolled back the transaction.
  */
 final class Transaction {
 
@@ -76,7 +76,8 @@ final class Transaction {
       return work.run(this);
     } catch (SQLException failure) {
       if (SqlFailures.kindOf(failure) == DatabaseFailure.READ_ONLY) {
-        // After a failover, only a new connection reaches the new primary server.
+        // Discard the connection, because after a failover only a new one reaches the new primary
+        // server.
         connection.abort(Runnable::run);
       }
       throw failure;

@@ -26,9 +26,11 @@ record TransactionRunner(
   }
 
   /**
-   * Runs a write within the observers. If an observer fails before the transaction, its exception
-   * is thrown in place of the writer, so that it cannot fail a record that the database has already
-   * processed.
+   * Runs a write in a transaction, wrapped in both observers.
+   *
+   * <p>If an observer throws before the transaction begins, the write still runs, but with a writer
+   * that throws the observer's exception. A record that the database has already processed never
+   * reaches that writer, and therefore does not fail.
    */
   Delivery write(InputRecord first, JdbcBatchWriter writer, Write write) throws Exception {
     Callable<Delivery> commit =

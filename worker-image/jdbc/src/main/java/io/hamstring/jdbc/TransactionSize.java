@@ -3,12 +3,14 @@ package io.hamstring.jdbc;
 import java.time.Duration;
 
 /**
- * Chooses how many records of a partition share a transaction, so that it takes about a second. The
- * size starts at one record, because the time spent in listeners is known only after the commit.
+ * Chooses how many records of a partition share a transaction, so that the transaction takes about
+ * a second. The size starts at one record, because the time spent in transaction listeners is known
+ * only after the commit.
  *
- * <p>If even one record takes long, the target is twice that time. Otherwise a writer with a high
- * cost for each batch would get single records forever.
+ * <p>If even a single record takes more than half a second, the target is twice that record's time.
+ * Otherwise a writer with a high fixed cost per batch would get single records forever.
  *
+ * @param records the maximum number of records in the next transaction
  * @param leastNanos the estimated minimum duration of a transaction
  */
 record TransactionSize(int records, long leastNanos) {

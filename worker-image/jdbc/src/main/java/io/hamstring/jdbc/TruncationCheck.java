@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the offset rows that are ahead of their Kafka logs, and stores where those logs end.
  *
- * <p>The leaders are queried after the rows are read, because a row read later may include newer
- * records. They are queried twice, because only the second response is verified with other brokers.
+ * <p>The rows are read before the high watermarks, because a row that is read later may already
+ * include newer records. If a log seems truncated, the high watermarks are requested again, because
+ * only the second response is verified with other brokers.
  */
 record TruncationCheck(DataSource dataSource, SinkTables tables) {
 
@@ -26,7 +27,10 @@ record TruncationCheck(DataSource dataSource, SinkTables tables) {
   /** An offset row that is ahead of the group's committed offset. */
   private record RowAhead(InputPosition position, StoredOffset row, Optional<Truncation> known) {
 
-    /** The log end offset, if it is below both the row and any truncation already stored. */
+    /**
+     * The partition's high watermark, if it shows a new truncation. It must be below the log end of
+     * the already stored truncation or, if there is none, below the row's offset.
+     */
     Optional<Long> lowerEndIn(Map<Partition, Long> highWatermarks) {
       long knownEnd = known.map(Truncation::logEnd).orElse(row.nextOffset());
       return Optional.ofNullable(highWatermarks.get(position.partition()))

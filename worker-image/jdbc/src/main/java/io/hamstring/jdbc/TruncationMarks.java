@@ -6,8 +6,9 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * Stores a {@link Truncation} for later owners, as a range in the table of rejections. A new column
- * would need a permission that the sink's user may lack.
+ * Stores a {@link Truncation} for the partition's later owners, as an offset range in the
+ * rejections table. That table is used because adding a column would require a permission that the
+ * sink's database user may lack.
  *
  * <p>The range applies only while the partition's offset row {@linkplain StoredOffset#isReset is
  * reset} and is at the end of the range. It therefore expires when a user moves the row, or when a

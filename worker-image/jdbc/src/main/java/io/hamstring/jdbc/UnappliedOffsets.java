@@ -14,12 +14,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Records the offsets between a partition's offset row and its next batch. They belong to
- * transaction markers, or to records that the worker has given up.
+ * Records the offsets that a partition's offset row passes without a record being written. They
+ * belong to transaction markers, or to records that the worker has dead-lettered or skipped. They
+ * are stored as ranges in the rejections table.
  *
- * <p>Until the offsets are committed to Kafka, the entries keep the next owner from treating such a
- * record as applied. Afterwards, an entry is kept only if it may be a dead letter, until that dead
- * letter is replayed.
+ * <p>Until these offsets are committed to Kafka, the ranges keep the partition's next owner from
+ * treating such a record as written. After the commit, a range is kept only if it may contain a
+ * dead letter. Replaying the dead letter removes its offset.
  */
 final class UnappliedOffsets {
 
@@ -35,8 +36,9 @@ final class UnappliedOffsets {
   private final NavigableMap<Long, String> reasons = new ConcurrentSkipListMap<>();
 
   /**
-   * The first offset given to {@link #passOver} in this process. Below it, a replay request or a
-   * tool may have erased the offset metadata about dead letters.
+   * The first offset given to {@link #passOver} in this process, or -1. Ranges below it are always
+   * kept as possible dead letters, because a replay request or a tool may have erased the offset
+   * metadata that tells where dead letters end.
    */
   private final AtomicLong firstSeen = new AtomicLong(-1);
 
@@ -64,8 +66,8 @@ final class UnappliedOffsets {
   }
 
   /**
-   * Records the offsets from the locked row up to {@code offset}, as unapplied, and drops the
-   * entries that are no longer needed.
+   * Stores the offsets from the locked row's offset up to {@code offset} as unapplied, and drops
+   * the entries that are no longer needed.
    *
    * @return the row's new {@link StoredOffset#lastRejection}
    */
@@ -102,7 +104,9 @@ final class UnappliedOffsets {
   }
 
   /**
-   * Splits a range into one rejection per known failure reason, plus one for the remaining offsets.
+   * Splits the offsets from {@code first} to {@code end} (exclusive) into rejections. Each
+   * rejection ends at a record with a known failure reason, and a last one covers any remaining
+   * offsets.
    */
   private List<Rejection> between(long first, long end) {
     var rejections = new ArrayList<Rejection>();
@@ -130,8 +134,9 @@ final class UnappliedOffsets {
   }
 
   /**
-   * Whether a record can be applied. A replayed dead letter can be applied only while its original
-   * is recorded as unapplied, and this transaction then clears that entry.
+   * Returns whether a record may be written, which is always true for an ordinary record. A
+   * replayed dead letter may be written only if its original offset is stored as unapplied. This
+   * method then removes that entry, so that the record is written only once.
    */
   boolean claim(Connection connection, InputRecord record)
       throws SQLException, ProcessorUnavailableException {

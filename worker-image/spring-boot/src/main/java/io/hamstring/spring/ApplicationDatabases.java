@@ -49,7 +49,7 @@ final class ApplicationDatabases implements SmartInitializingSingleton, Disposab
         .findFirst();
   }
 
-  /** Whether the application has data sources, and this one is not among those it uses. */
+  /** Whether the running applications use at least one data source, but not {@code dataSource}. */
   static boolean usesOnlyOthersThan(DataSource dataSource) {
     var used = RUNNING.stream().flatMap(application -> application.used().stream()).toList();
     return !used.isEmpty() && !used.contains(dataSource);

@@ -25,8 +25,8 @@ final class BootVersionCheck
   }
 
   /**
-   * Checks for {@code buildConsumerProperties}, which Boot 4.4 removes. Its successor exists only
-   * since 4.2.
+   * Fails if {@code KafkaProperties} lacks {@code buildConsumerProperties}, which Boot 4.4 removes.
+   * The starter cannot use the replacement method, because it exists only since Boot 4.2.
    */
   static void requireConsumerProperties(Class<?> kafkaProperties) {
     try {

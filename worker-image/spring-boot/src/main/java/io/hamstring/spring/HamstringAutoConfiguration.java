@@ -84,7 +84,10 @@ public final class HamstringAutoConfiguration {
     return LazyInitializationExcludeFilter.forBeanTypes(ExactlyOnceProcessor.class);
   }
 
-  /** Keeps the tracing types, which an application may lack, out of the outer class. */
+  /**
+   * Creates the tracing observer for a consumer group. This interface keeps the tracing classes,
+   * which an application may lack, out of the outer class.
+   */
   interface RecordObservers {
     RecordObserver forGroup(String group);
   }

@@ -10,8 +10,8 @@ final class JpaSession {
   private JpaSession() {}
 
   /**
-   * Detaches all entities, unless Hibernate needs them at commit, where it would silently skip the
-   * optimistic lock check of a detached entity.
+   * Detaches all entities from the JPA session. Does nothing if Hibernate has actions queued for
+   * the commit, because it would silently skip the optimistic lock check of a detached entity.
    *
    * @param holder an {@link EntityManagerHolder}
    */

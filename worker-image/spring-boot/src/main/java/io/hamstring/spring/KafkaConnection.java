@@ -82,8 +82,8 @@ final class KafkaConnection implements AutoCloseable {
   }
 
   /**
-   * Whether a property configures the connection. Names unknown to the client count, because they
-   * belong to plug-ins such as login handlers.
+   * Whether a consumer property configures the connection. Properties that the Kafka consumer does
+   * not know are included, because they belong to plug-ins such as login handlers.
    */
   private static boolean isForConnection(String name) {
     return CONNECTION_PREFIXES.stream().anyMatch(name::startsWith)

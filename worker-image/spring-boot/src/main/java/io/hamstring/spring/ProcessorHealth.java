@@ -20,8 +20,8 @@ import org.springframework.boot.health.contributor.Status;
 final class ProcessorHealth implements CompositeHealthContributor {
 
   /**
-   * A custom status, which Actuator ignores in the aggregate health, because a restart would not
-   * unblock the processor.
+   * The status of a processor that is blocked or not running. Actuator ignores a custom status in
+   * the aggregate health, which is intended because a restart would not unblock the processor.
    */
   static final Status WAITING = new Status("WAITING");
 

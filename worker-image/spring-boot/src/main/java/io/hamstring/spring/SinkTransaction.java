@@ -76,8 +76,8 @@ final class SinkTransaction implements OpenTransaction {
     int records = write(writer);
     if (!isRollbackOnly()) {
       TransactionSynchronizationUtils.triggerBeforeCommit(false);
-      // An entity manager opened by the writer accepts changes in any Spring transaction, but would
-      // never write them.
+      // Fail if the writer has opened another entity manager. It would accept changes in this
+      // Spring transaction, but never write them.
       if (entityManagers().size() > joined.size()) {
         throw foreignJpa(null);
       }
@@ -89,8 +89,8 @@ final class SinkTransaction implements OpenTransaction {
   }
 
   /**
-   * Flushes and clears the JPA session, because a query or a template can change rows without its
-   * knowledge and leave its entities stale.
+   * Flushes and clears the JPA session between two records. A query or a JDBC template can change
+   * rows without the session's knowledge, which would leave its entities stale.
    */
   @Override
   public void betweenRecords() {

@@ -10,9 +10,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * Takes over the Spring synchronizations of a sink's transaction shortly before it ends. This lets
- * the sink check the transaction after they have run, and keeps a listener that fails after the
- * commit from affecting the others.
+ * Invokes the transaction listeners (Spring synchronizations) of a sink's transaction, which it
+ * takes over from Spring shortly before the transaction ends. This lets the sink check the
+ * transaction after the before-commit listeners have run. It also keeps a listener that fails after
+ * the commit from affecting the others.
  *
  * <p>With one transaction per record, the listeners run right after the commit as usual, while the
  * JPA session is open. With batches, they run after the connection is released.
@@ -55,7 +56,10 @@ final class TransactionListeners implements TransactionSynchronization {
     outcome = STATUS_ROLLED_BACK;
   }
 
-  /** Whether listeners wait for the end of the transaction. Their events may hold entities. */
+  /**
+   * Whether the application has registered listeners that run when the transaction ends. Their
+   * events may refer to JPA entities, so the session must not be cleared.
+   */
   boolean arePending() {
     hasSeenListener =
         hasSeenListener
@@ -107,8 +111,9 @@ final class TransactionListeners implements TransactionSynchronization {
   }
 
   /**
-   * Whether listeners are notified before the connection is released. After a failed commit they
-   * are not, because only its exception reveals the outcome.
+   * Whether listeners are notified before the connection is released. This requires one transaction
+   * per record and a known outcome. After a failed commit, the outcome is not known until the
+   * commit's exception has been examined.
    */
   private boolean notifiesBeforeRelease() {
     return isPerRecord && outcome != STATUS_UNKNOWN;

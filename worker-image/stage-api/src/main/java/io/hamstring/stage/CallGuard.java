@@ -6,8 +6,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Runs stage calls and reports the first send or state update made after its call has returned.
- * Used by the worker and {@link StageTestDriver}, not by stage code. Thread-safe.
+ * Runs stage calls, and detects stage code that sends a record or updates state after its call has
+ * returned. Such a result is lost, and the first loss is reported. Used by the worker and {@link
+ * StageTestDriver}, not by stage code. Thread-safe.
  */
 public final class CallGuard {
 

@@ -1,8 +1,9 @@
 package io.hamstring.stage;
 
 /**
- * One step of {@link StateSnapshot#towards}. It resumes at the key where the previous step stopped,
- * so the total cost of all steps is linear in the number of keys.
+ * One step of {@link StateSnapshot#towards}, which applies a limited amount of the changes between
+ * two snapshots. A step resumes at the key where the previous step stopped, so the total cost of
+ * all steps is linear in the number of keys.
  */
 final class CatchUpStep {
 
@@ -13,7 +14,10 @@ final class CatchUpStep {
   /** The key of the first change that does not fit in this step, or null. */
   private byte[] nextKey;
 
-  /** Records that two trees contain the same entries before {@code nextKey}. */
+  /**
+   * Where a step stopped. The trees {@code reached} and {@code target} contain the same entries
+   * before {@code nextKey}.
+   */
   record Position(
       ImmutableTree<StateEntry> reached, ImmutableTree<StateEntry> target, byte[] nextKey) {}
 

@@ -93,8 +93,8 @@ final class ImmutableTree<E> {
   }
 
   /**
-   * The total weight of the elements before {@code probe}. Nodes cache their weights, so the cost
-   * depends on the changes since the last call, and all calls must pass the same weigher.
+   * The total weight of the elements before {@code probe}. Nodes cache their weights, so all calls
+   * must pass the same weigher. Only the nodes that changed since the last call are weighed again.
    */
   long weightBefore(E probe, ToLongFunction<E> weigher) {
     long sum = 0;

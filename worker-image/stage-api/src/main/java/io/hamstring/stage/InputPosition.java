@@ -11,8 +11,7 @@ package io.hamstring.stage;
  *     RecordOutcome#DELIVERED}, or 0; skipped records and transaction markers do not advance it
  * @param rewind the most recent rewind request
  * @param firstOffset the offset at which the stage started delivering, or -1 if unknown
- * @param givenUpOffset the offset at and after which no record was dead-lettered or skipped; 0 if
- *     no such record is known
+ * @param givenUpOffset an offset above all dead-lettered or skipped records; 0 if none is known
  */
 public record InputPosition(
     String group,

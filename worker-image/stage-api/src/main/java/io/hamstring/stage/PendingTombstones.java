@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The keys of expired entries that were dropped during a restore but remain in the changelog. The
- * keys are packed into parts that each fit in one transaction.
+ * The keys of expired entries that were dropped from memory during a restore, and still need a
+ * tombstone in the changelog. The keys are packed into a linked list of parts, each of which fits
+ * in one transaction.
  *
  * @param keys the length-prefixed keys in this part
  * @param checksum the sum of the entry checksums in this part

@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Sorts the elements of a new {@link ImmutableTree}. It sorts their ranks as primitives, because
- * with millions of elements, a comparator causes several cache misses per comparison.
+ * Sorts the elements of a new {@link ImmutableTree}. It sorts an array of {@code long} {@linkplain
+ * TreeOrder.Rank ranks} instead of the elements themselves. With millions of elements, a comparator
+ * would cause several cache misses per comparison.
  */
 final class RankSort {
 

@@ -1,10 +1,10 @@
 package io.hamstring.stage;
 
 /**
- * Signals that a record conflicts with data that may still change, such as a row whose parent has
- * not arrived yet. The record is retried with the configured delays, and rejected when its attempts
- * are exhausted. All records in a call share these attempts, so multiple conflicts take no longer
- * than one.
+ * Signals that a record cannot be processed because of other data that may still change, such as a
+ * row whose parent row has not arrived yet. The record is retried with the configured delays, and
+ * rejected after {@code maxAttempts} attempts. If several records of one call fail in this way,
+ * their attempts are counted together, so they delay the partition no longer than one record would.
  */
 public final class RecordConflictException extends RuntimeException {
 

@@ -27,7 +27,10 @@ final class StageCall {
   /** The records that failed in this call; null while the call is running. */
   private volatile Failures failures;
 
-  /** The records with no result to lose: the rejected ones, and all from offset {@code from} on. */
+  /**
+   * The records of a call that failed: the {@code rejected} offsets, and all offsets starting at
+   * {@code from}. A late result for one of these records does not count as lost.
+   */
   private record Failures(Set<Long> rejected, long from) {
 
     static final Failures NO_RECORD = new Failures(Set.of(), Long.MAX_VALUE);
@@ -77,10 +80,10 @@ final class StageCall {
   }
 
   /**
-   * Whether a result for this record is still accepted. If not, the loss is reported unless the
-   * record failed.
+   * Returns whether a result for this record is still accepted, which is the case until the call
+   * has returned. A later result is reported as lost, unless the record failed.
    *
-   * @throws IllegalStateException after a loss, unless another call is running on this thread
+   * @throws IllegalStateException if the result is lost and no other call is running on this thread
    */
   boolean accepts(String action, InputRecord record) {
     var ended = failures;
@@ -91,8 +94,9 @@ final class StageCall {
   }
 
   /**
-   * Whether a change that is not tied to a record is still accepted. The change might belong to a
-   * failed record, so a loss is reported only if no record failed.
+   * Returns whether a change that is not tied to a record is still accepted, which is the case
+   * until the call has returned. A later change is reported as lost only if no record failed,
+   * because it might belong to a failed record.
    */
   boolean accepts(String action) {
     var ended = failures;

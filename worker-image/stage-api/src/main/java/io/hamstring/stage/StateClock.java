@@ -35,8 +35,9 @@ record StateClock(Long origin, long now, long longestTimeToLive, long nextSearch
   }
 
   /**
-   * Whether the worker has held an entry for its TTL. Earlier releases did not store the write
-   * time, so their entries are assumed to have the longest TTL seen so far.
+   * Whether this worker has kept the entry in memory for at least the entry's TTL. Entries from
+   * earlier releases have no write time from which to derive the TTL, so they are assumed to have
+   * the longest TTL seen so far.
    */
   boolean hasHeld(StateEntry entry) {
     var written = entry.written();

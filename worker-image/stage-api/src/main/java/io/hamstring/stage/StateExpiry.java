@@ -10,18 +10,22 @@ import java.util.List;
  * entry that has expired for a newer record is still visible to an older one. An entry is therefore
  * retained until the worker has held it for its TTL, or until its memory is required.
  *
- * <p>The three timestamps are persisted in the store for the partition's next owner.
+ * <p>Record timestamps are evaluated in blocks of {@link #BLOCK} records. An entry can be removed
+ * when three quarters of a block are past its expiry. Under memory pressure, three of the last five
+ * records suffice. A blocked partition retains its expired entries.
  *
- * <p>An entry is removed when three quarters of a block of records are past its expiry. Under
- * memory pressure, three of the last five records suffice. A block more than a year older than the
- * removed entries indicates that future timestamps caused the removal; that block is reported as
- * too late, but subsequent blocks are not. A blocked partition retains its expired entries. A value
+ * <p>If a block is more than a year older than the removed entries, records with future timestamps
+ * caused the removal. That block is reported as too late, but subsequent blocks are not. A value
  * without a TTL has no timestamp, so a late record can assign it a TTL.
+ *
+ * <p>{@code recordTime}, {@code recentTime} and {@code removedUntil} are persisted in the store for
+ * the partition's next owner.
  *
  * @param recordTime a timestamp reached by most records in the latest block, or -1
  * @param recentTime a timestamp reached by most of the last few records, or -1
- * @param removedUntil the timestamp before which a record may miss a removed entry
- * @param block the records seen since {@code recordTime} was determined
+ * @param removedUntil the latest expiry time of a removed entry; an older record may miss that
+ *     entry
+ * @param block the timestamps of the records seen since {@code recordTime} was determined
  * @param tooLateRecords the number of records older than {@code removedUntil} since the restore
  */
 record StateExpiry(
@@ -42,7 +46,12 @@ record StateExpiry(
   /** The base limit on removals per scan, which spreads tombstones over several transactions. */
   private static final int REMOVALS_PER_BLOCK = 8 * BLOCK;
 
-  /** A scan that skips many entries runs less often, but can remove more entries per run. */
+  /**
+   * Spaces out expensive scans for expired entries. A scan skips entries that the worker has not
+   * yet held for their TTL, and each 100 skipped entries delay the next scan by a millisecond. In
+   * return, each {@link #SKIPPED_PER_ADDED_REMOVAL} skipped entries allow the scan one more
+   * removal.
+   */
   private static final int SKIPPED_PER_MILLISECOND_OF_PAUSE = 100;
 
   private static final int SKIPPED_PER_ADDED_REMOVAL = 8;
@@ -97,9 +106,10 @@ record StateExpiry(
   }
 
   /**
-   * Lowers {@code removedUntil} if it is more than a year ahead of the latest block, which happens
-   * after a burst of records with far-future timestamps. One block is then reported as too late,
-   * but later ones are not. A block dated 1970 is ignored, because its own timestamps are wrong.
+   * Lowers {@code removedUntil} to the latest block's time if it is more than a year ahead of that
+   * time. This happens after a burst of records with far-future timestamps. Only one block of
+   * records is then reported as too late, instead of all later ones. A block dated 1970 is ignored,
+   * because its own timestamps are wrong.
    */
   private StateExpiry withoutFutureRemovals() {
     return recordTime > YEAR && removedUntil - recordTime > YEAR
@@ -130,8 +140,10 @@ record StateExpiry(
   }
 
   /**
-   * Frees memory for a record that cannot otherwise be processed. The current block cannot complete
-   * first, so expiry is based on fewer records, or on this record and the worker's clock.
+   * Removes expired entries to free {@code bytes} for a record that cannot otherwise be processed.
+   * This cannot wait for a full block of timestamps. An entry therefore also counts as expired if
+   * most of the last five records are past its expiry. It also does if this record is past its
+   * expiry and the worker has held the entry for its TTL.
    *
    * @param timestamp the record's timestamp, or -1 if the record belongs to another store
    */
@@ -149,8 +161,9 @@ record StateExpiry(
   }
 
   /**
-   * The entries that a restore can drop to free {@code bytes} while retaining their keys. A running
-   * store would remove the same entries for a blocked partition.
+   * Returns the oldest expired entries that a restore must drop to free {@code bytes}. Their keys
+   * stay in memory until the tombstones are written, and do not count as freed. A running store
+   * would remove the same entries for a blocked partition.
    */
   List<StateEntry> oldestExpired(StateSnapshot store, long bytes) {
     long agreed = Math.max(recordTime, recentTime);

@@ -119,7 +119,8 @@ public final class StateSnapshot {
       entries.add(entry);
       totals = totals.plus(entry, 1);
     }
-    // The changelog is almost in order of expiry, so that tree is built before sorting by key.
+    // Build the expiry tree first, because the changelog is almost in order of expiry and building
+    // the key tree reorders the list.
     var byExpiry =
         ImmutableTree.of(
             StateEntry.BY_EXPIRY,
@@ -171,7 +172,10 @@ public final class StateSnapshot {
         PendingTombstones.of(expired, pending));
   }
 
-  /** Whether {@link #packExpired} has dropped entries that remain in the changelog. */
+  /**
+   * Whether {@link #packExpired} has dropped entries whose tombstones still have to be written to
+   * the changelog.
+   */
   public boolean hasPackedEntries() {
     return pending != null;
   }
@@ -219,8 +223,8 @@ public final class StateSnapshot {
   }
 
   /**
-   * Returns a copy with approximately {@code bytes} of the changes towards {@code target} applied,
-   * or the target itself if all remaining changes fit.
+   * Moves this snapshot one step towards {@code target}. Returns a copy with approximately {@code
+   * bytes} of the differences applied, or {@code target} itself if all remaining differences fit.
    */
   public StateSnapshot towards(StateSnapshot target, long bytes) {
     if (hasPackedEntries() && pending.rest() != null) {
@@ -269,8 +273,8 @@ public final class StateSnapshot {
   }
 
   /**
-   * The number of records since the last restore that were older than an already removed entry, and
-   * may therefore have missed that entry.
+   * The number of records since the last restore whose timestamp was before the expiry time of an
+   * already removed entry. Such a record may have missed that entry.
    */
   public long tooLateRecords() {
     return expiry.tooLateRecords();
@@ -300,8 +304,8 @@ public final class StateSnapshot {
    * Returns a copy with approximately {@code bytes} of expired entries removed, or this snapshot if
    * no entries have expired.
    *
-   * @param isUrgent whether a partition is blocked waiting for memory, in which case fewer records
-   *     are required to establish that an entry has expired
+   * @param isUrgent whether a partition is blocked waiting for memory, in which case the timestamps
+   *     of the last five records are enough to establish that an entry has expired
    */
   public StateSnapshot withoutExpired(long bytes, boolean isUrgent) {
     return isUrgent ? expiry.freeForRecord(this, bytes, -1) : expiry.free(this, bytes);

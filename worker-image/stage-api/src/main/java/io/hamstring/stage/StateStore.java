@@ -7,8 +7,8 @@ import java.util.function.BiConsumer;
 /**
  * A stage's key-value store for one input partition. Changes are committed atomically with the
  * outputs and offsets, and are rolled back if the batch fails. A crash therefore does not affect
- * the results, except for records that are reported as too late because they are older than an
- * expired entry that has already been removed.
+ * the results. The exception is a record whose timestamp is before the expiry time of an entry that
+ * has already been removed. Such a record is reported as too late.
  *
  * <p>Arrays are copied, and strings are encoded as UTF-8. A store is valid only during the call
  * that received it. Modifying it later is an error, like a late send to a {@link RecordOutput}. Not
@@ -79,8 +79,8 @@ public final class StateStore {
   }
 
   /**
-   * Sets a value that expires {@code timeToLive} after the current record's timestamp. A record
-   * older than the record that set the key's TTL cannot shorten that TTL.
+   * Sets a value that expires {@code timeToLive} after the current record's timestamp. If a newer
+   * record has already set the key's expiry time, an older record cannot move that time earlier.
    *
    * @throws StateValueTooLargeException if the key and value do not fit in one Kafka record
    */
@@ -274,8 +274,9 @@ public final class StateStore {
   }
 
   /**
-   * The bytes to free before a change fits. A store that already exceeds the limit is allowed to
-   * keep its current size.
+   * The number of bytes that must be freed before the {@code changed} snapshot fits; zero or
+   * negative if it fits. A store that already exceeds the limit is allowed to keep its current
+   * size.
    */
   private long lackingBytes(StateSnapshot changed) {
     return Math.min(changed.excess(), changed.totals().bytes() - bytes());

@@ -63,7 +63,8 @@ final class StatefulRecordAdapter implements StatefulStageProcessor {
           try {
             output.process(observer, (input, outputs) -> processor.process(input, store, outputs));
           } catch (Exception failure) {
-            // The stage may have wrapped the store's exception.
+            // Throw StateLimitException if the store is full, because the stage may have wrapped
+            // that exception in another one.
             store.requireRoom();
             store.rollBackTo(before);
             throw failure;

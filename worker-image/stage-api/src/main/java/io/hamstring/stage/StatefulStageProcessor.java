@@ -27,7 +27,8 @@ public interface StatefulStageProcessor extends StageProcessor<StateSnapshot> {
     try {
       result = process(batch, store);
     } catch (Exception failure) {
-      // The stage may have wrapped the store's exception.
+      // Throw StateLimitException if the store is full, because the stage may have wrapped that
+      // exception in another one.
       store.requireRoom();
       throw failure;
     }

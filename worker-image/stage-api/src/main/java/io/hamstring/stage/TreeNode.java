@@ -15,7 +15,10 @@ final class TreeNode<E> {
   /** The common key prefix of the first elements of all slots. */
   private final byte[] prefix;
 
-  /** The rank of each slot's first element, excluding the prefix. */
+  /**
+   * The {@link TreeOrder.Rank} of each slot's first element, computed from the key bytes after
+   * {@link #prefix}.
+   */
   private final long[] ranks;
 
   private final int height;
@@ -54,7 +57,10 @@ final class TreeNode<E> {
         : split(elements, 0, maxSlots, order);
   }
 
-  /** Builds a node with the longest common prefix, which requires reading every slot. */
+  /**
+   * Builds a node, and computes its longest common key prefix and the ranks of its slots. This
+   * requires reading every slot.
+   */
   private static <E> TreeNode<E> ranked(Object[] slots, int height, TreeOrder<E> order) {
     var prefix =
         slots.length == 0

@@ -7,8 +7,9 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * The order of an {@link ImmutableTree}. Nodes keep a rank for each element, so that a search reads
- * only the elements that have the same rank.
+ * The sort order of an {@link ImmutableTree}. Besides a comparator, it defines a {@link Rank},
+ * which is a {@code long} that approximates the order. Nodes store the ranks, so that a search
+ * needs the comparator only for elements with the same rank.
  *
  * @param key the bytes by which elements are ordered; empty if they are ordered otherwise
  */
@@ -26,6 +27,8 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
   interface Rank<E> {
 
     /**
+     * Returns the element's rank.
+     *
      * @param skipped the length of the key prefix shared by all elements of the node
      */
     long of(E element, int skipped);
@@ -53,7 +56,8 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
   }
 
   /**
-   * The key prefix that the ranks of {@code first}, {@code last} and all elements in between skip.
+   * The key prefix shared by {@code first}, {@code last} and all elements in between. Ranks are
+   * computed from the bytes after this prefix.
    */
   byte[] commonPrefix(E first, E last) {
     var from = key.apply(first);
@@ -64,7 +68,10 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
         : Arrays.copyOf(from, common);
   }
 
-  /** The number of leading bytes that the ranks of these unsorted elements can skip. */
+  /**
+   * The length of the key prefix shared by all of these unsorted elements, up to {@link
+   * #MAX_PREFIX}.
+   */
   int commonPrefixLength(List<E> elements) {
     var first = key.apply(elements.get(0));
     int common = Math.min(first.length, MAX_PREFIX);

@@ -12,8 +12,8 @@ import java.util.Optional;
 public final class MemoryLimitCheck {
 
   /**
-   * The last Java release for which to recommend {@code MaxRAM}. Later releases deprecate or remove
-   * the option, and all of them detect the limit.
+   * The last Java release for which the warning recommends {@code -XX:MaxRAM}. Later releases
+   * deprecate or remove that option, and detect the container's memory limit themselves.
    */
   private static final int LAST_WITH_MAX_RAM = 25;
 

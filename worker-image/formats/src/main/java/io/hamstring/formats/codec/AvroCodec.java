@@ -133,8 +133,8 @@ final class AvroCodec implements Codec {
   }
 
   /**
-   * Whether keys are unquoted text. In a union with numbers, strings keep their quotes, or "1" and
-   * 1 would be the same key.
+   * Whether keys are passed as plain text, without JSON quotes. In a union that also allows
+   * numbers, strings keep their quotes, because "1" and 1 would otherwise be the same key.
    */
   private boolean hasTextKeys(AvroRules chosen) {
     if (chosen != AvroRules.SECOND) {

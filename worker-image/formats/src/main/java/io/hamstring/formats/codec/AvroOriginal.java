@@ -11,7 +11,8 @@ import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.BinaryDecoder;
 
 /**
- * The type of each value in an Avro input, parsed lazily when an output must choose a union branch.
+ * Records the Avro type of each value in an input record, so that an output can use the same union
+ * branches. The input is parsed only when an output must choose a branch.
  */
 final class AvroOriginal implements Original {
 

@@ -37,9 +37,9 @@ record AvroUnions(AvroRules rules) {
   }
 
   /**
-   * The meaning with which to write a JSON value. With mapping v1, a Kafka Connect decimal is
-   * accepted both in Base64 and as a number: such keys are read as Base64, but a stage can build
-   * one from the number in a value.
+   * Returns the logical type with which to write a JSON value. With mapping v1, a Kafka Connect
+   * decimal is accepted both in Base64 and as a number. The stage receives such decimals in Base64
+   * in keys, but can build a key from the number in a record value.
    */
   AvroMeaning meaningFor(Schema schema, JsonNode json) {
     if (isDecimalInBase64(schema) && json.isNumber()) {
@@ -57,8 +57,8 @@ record AvroUnions(AvroRules rules) {
   }
 
   /**
-   * The branches that accept this kind of JSON value, with those that preserve the value best
-   * first.
+   * The branches of the union that accept this kind of JSON value. Those that preserve the value
+   * best come first.
    */
   List<Schema> candidates(Schema union, JsonNode json) {
     return union.getTypes().stream()
@@ -96,7 +96,10 @@ record AvroUnions(AvroRules rules) {
     };
   }
 
-  /** Whether a changed value, if it fits the branch, would be read back from it unaltered. */
+  /**
+   * Whether the JSON value would be read back unaltered after being written to this branch. Assumes
+   * that the value fits the branch.
+   */
   boolean keeps(Schema branch, JsonNode json) {
     if (json.isContainerNode()) {
       return true;

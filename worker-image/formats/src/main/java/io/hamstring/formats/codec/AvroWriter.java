@@ -24,8 +24,8 @@ import org.apache.avro.io.EncoderFactory;
 final class AvroWriter {
 
   /**
-   * Limits backtracking, because with nested unions the number of attempts can double with each
-   * level.
+   * The maximum number of union branches that may fail to match in one document. With nested
+   * unions, the number of attempts can double with each level.
    */
   private static final int MAX_FAILED_BRANCHES = 100_000;
 
@@ -35,8 +35,8 @@ final class AvroWriter {
   private int failedBranches;
 
   /**
-   * The number of branch attempts in progress. During an attempt, an unknown field rules out the
-   * branch even if the field is null.
+   * The nesting depth of union branches that are currently being tried. While it is above 0, an
+   * unknown field rules out the branch even if the field is null.
    */
   private int openAttempts;
 
@@ -115,8 +115,9 @@ final class AvroWriter {
   }
 
   /**
-   * The branch that an object specifies in {@code @type}, or had in the input if it is unchanged;
-   * otherwise null. No other branch is then tried.
+   * Returns the union branch for a JSON object if it is known without trying each branch, and
+   * otherwise null. The branch is known if the object specifies it in {@code @type}, or if the
+   * object is unchanged from the input.
    */
   private Schema knownObject(List<Schema> candidates, JsonNode json) throws IOException {
     if (!json.isObject()) {
@@ -169,8 +170,8 @@ final class AvroWriter {
     if (fits.isEmpty()) {
       throw new IOException("it fits none of " + unions.describe(candidates) + remedy);
     }
-    // Unchecked, because unlike a mismatch, an ambiguity must not make an outer union try another
-    // branch.
+    // Throw an unchecked exception, so that an outer union does not handle the ambiguity like a
+    // mismatch and try another branch.
     throw new AvroRuntimeException(
         "it could be " + unions.describe(List.copyOf(fits.keySet())) + remedy);
   }

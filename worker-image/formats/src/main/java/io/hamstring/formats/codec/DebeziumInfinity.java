@@ -17,8 +17,8 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
   private static final List<Long> FIRST_MILLIS = List.of(-9_223_372_036_832_400L);
 
   /**
-   * The first two dates come from the replication log. A snapshot produces one of the last two,
-   * depending on the time zone.
+   * The epoch days that represent positive infinity. Debezium sends the first two when it reads the
+   * replication log. For a snapshot it sends one of the last two, depending on the time zone.
    */
   private static final List<Long> LAST_DAYS =
       days("+5877611-06-21", "-5877611-06-21", "+292278994-08-16", "+292278994-08-17");

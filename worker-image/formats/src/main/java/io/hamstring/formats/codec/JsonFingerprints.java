@@ -17,7 +17,8 @@ final class JsonFingerprints {
   long of(JsonNode json) {
     long hash = mixed(json.getNodeType().ordinal());
     if (json.isNumber()) {
-      // Include the remainder, because a double cannot distinguish large IDs.
+      // Also hash the part of a long that is lost in a double, so that large IDs get different
+      // fingerprints.
       long rest = json.isLong() ? json.longValue() - (long) json.doubleValue() : 0;
       return mixed(mixed(hash + Double.doubleToLongBits(json.doubleValue())) + rest);
     }

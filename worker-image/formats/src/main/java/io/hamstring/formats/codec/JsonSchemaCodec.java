@@ -95,8 +95,9 @@ final class JsonSchemaCodec implements Codec {
   }
 
   /**
-   * The name of the only matching branch, or else the schema's title. Null members are ignored if
-   * necessary, because inputs may have nulls that their branch does not allow.
+   * Returns the type name of a document: the name of the only {@code oneOf} or {@code anyOf} branch
+   * that matches, or else the schema's title. If no branch matches, null members are removed and
+   * the branches are tried again, because inputs may have nulls that their branch does not allow.
    */
   private String typeName(JsonNode json) {
     var fitting = branchesOf(json);
@@ -133,7 +134,8 @@ final class JsonSchemaCodec implements Codec {
   private boolean removeNullsOf(Error error, JsonNode json) {
     var place = error.getInstanceLocation();
     if (isInUnion(error)) {
-      // Removing a member that no branch declares cannot change which branch matches.
+      // Within a union, first remove only null members that no branch declares, because that cannot
+      // change which branch matches.
       if (editAt(
           json, place, 0, part -> removeNulls(part, name -> !propertyNames.contains(name)))) {
         return true;

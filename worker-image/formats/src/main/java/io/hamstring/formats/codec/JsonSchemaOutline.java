@@ -30,8 +30,9 @@ final class JsonSchemaOutline {
   }
 
   /**
-   * The text of the schema at this address, or null. References are also matched by suffix, because
-   * a relative name has been resolved against the referring schema's ID.
+   * Returns the text of the schema or reference at this address, or null. A reference also matches
+   * if the address merely ends with its name, because the validator resolves relative names against
+   * the referring schema's ID.
    */
   static String textAt(String address, SchemaSource source) {
     if (LOCATION.equals(address)) {

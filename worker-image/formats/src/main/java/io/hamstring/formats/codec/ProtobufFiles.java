@@ -27,7 +27,7 @@ final class ProtobufFiles {
 
   private ProtobufFiles(SchemaSource source) {
     source.references().forEach(other -> references.put(other.name(), other.text()));
-    // Every file with custom options imports this one, and the library has it compiled.
+    // Use the library's compiled descriptor.proto, which every file with custom options imports.
     linked.put(DescriptorProtos.getDescriptor().getName(), DescriptorProtos.getDescriptor());
   }
 
@@ -45,7 +45,7 @@ final class ProtobufFiles {
    */
   private FileDescriptor link(String name, String text)
       throws IOException, DescriptorValidationException {
-    // Some clients register the compiled form.
+    // Some clients register a Base64-encoded FileDescriptorProto instead of the source text.
     var file =
         BASE64.matcher(text).matches()
             ? FileDescriptorProto.parseFrom(Base64.getDecoder().decode(text))

@@ -79,7 +79,10 @@ record ProtobufPrinter(JsonGenerator json) {
     return ((Number) get(message, number)).longValue();
   }
 
-  /** A part may be 0, as in a birthday without a year. Such a date stays an object. */
+  /**
+   * Writes a {@code google.type.Date} as text. If its year, month or day is 0, as in a birthday
+   * without a year, it is written as an object instead.
+   */
   private void date(Message date) throws IOException {
     int year = (int) number(date, 1);
     int month = (int) number(date, 2);

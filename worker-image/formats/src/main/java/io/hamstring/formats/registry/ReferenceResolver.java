@@ -46,8 +46,8 @@ final class ReferenceResolver {
 
   SchemaSource resolve(JsonNode answer) throws RegistryException, InterruptedException {
     var type = answer.path("schemaType").asText(SchemaSource.AVRO);
-    // For Protobuf with mapping v1, a later reference to a newer version of a file wins, because
-    // existing stages already receive its fields.
+    // For Protobuf with mapping v1, use the newest version of a file that is referenced several
+    // times. Existing stages already receive that version's fields.
     takesNewest = mapping == Mapping.V1 && SchemaSource.PROTOBUF.equals(type);
     visit(answer);
     return new SchemaSource(

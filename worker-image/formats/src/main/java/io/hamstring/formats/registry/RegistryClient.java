@@ -90,8 +90,8 @@ public final class RegistryClient {
     var path = "/schemas/ids/" + id;
     var what = "schema with the ID " + id;
     var answer = send(subject == null ? path : path + "?subject=" + encoded(subject), what);
-    // Retry without the subject, which does not exist if subjects are named after record types or a
-    // stage forwarded the key.
+    // Retry without the subject. It does not exist if subjects are named after record types, or if
+    // a stage forwarded the key from another topic.
     if (subject != null && (answer.status() == 403 || answer.status() == 404)) {
       answer = send(path, what);
     }
@@ -110,7 +110,8 @@ public final class RegistryClient {
 
   private JsonNode version(String subject, String version)
       throws RegistryException, InterruptedException {
-    // A soft-deleted version is still valid for the schemas and stages that refer to it.
+    // Include soft-deleted versions, which are still valid for the schemas and stages that refer to
+    // them.
     var path =
         "/subjects/%s/versions/%s%s"
             .formatted(encoded(subject), version, "latest".equals(version) ? "" : "?deleted=true");

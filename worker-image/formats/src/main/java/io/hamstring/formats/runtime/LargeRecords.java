@@ -17,8 +17,8 @@ public final class LargeRecords {
   public static final int JSON_BYTES = 1 << 20;
 
   /**
-   * Larger conversions require a permit, because a parsed tree can use up to a hundred times the
-   * size of its input.
+   * The size in bytes above which a conversion requires a permit. A parsed tree can use up to a
+   * hundred times the size of its input.
    */
   private static final int CONVERTED_BYTES = 64 << 10;
 
@@ -51,7 +51,10 @@ public final class LargeRecords {
     conversions = new Semaphore(records, true);
   }
 
-  /** Waits for a permit to convert this many bytes. The holder must not wait for anything else. */
+  /**
+   * Waits for a permit to convert this many bytes between JSON and the wire format. There is no
+   * timeout, so the holder of a permit must not wait for anything else.
+   */
   public Turn toConvert(int bytes) throws InterruptedException {
     if (bytes <= CONVERTED_BYTES) {
       return Turn.FREE;
@@ -61,8 +64,8 @@ public final class LargeRecords {
   }
 
   /**
-   * Waits for a permit to pass this much JSON to the stage. The wait is short, because another call
-   * may hang.
+   * Acquires a permit to pass this many bytes of JSON to the stage. Waits at most five seconds,
+   * because the stage call that holds the permit may hang.
    */
   public Turn toProcess(int bytes) throws InterruptedException, ProcessorUnavailableException {
     int share = Math.min(bytes, capacity);

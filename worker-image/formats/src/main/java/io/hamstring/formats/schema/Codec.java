@@ -18,7 +18,10 @@ public interface Codec {
    */
   int MAX_DIGITS = 1000;
 
-  /** The {@link #faultOfFirstMapping} description that all formats share. */
+  /**
+   * The text that {@link #faultOfFirstMapping} returns, in every format, for string keys that keep
+   * their JSON quotes and for null keys that become the text "null".
+   */
   String QUOTED_KEYS = "has keys that keep the quotes of JSON, or are the text null";
 
   /** Returns the JSON of the bytes from {@code offset} to the end. */
@@ -47,8 +50,8 @@ public interface Codec {
   boolean hasTextKeys();
 
   /**
-   * What mapping v1 gets wrong for this schema, phrased to complete a sentence that begins with
-   * "this schema".
+   * Describes what {@code spec.schemaRegistry.mapping: v1} converts incorrectly for this schema;
+   * empty if nothing. The text completes a sentence that begins with "this schema".
    */
   Optional<String> faultOfFirstMapping(boolean isKey);
 

@@ -54,8 +54,8 @@ public final class DeadLetterReplay {
       Instant now) {
     this.settings = settings;
     this.since = now;
-    // Stateful stages cannot replay dead letters, because state belongs to an input partition and a
-    // dead letter is in a different partition.
+    // Refuse the replay for a stateful stage, because its state belongs to an input partition and a
+    // dead letter is read from a different partition.
     this.isRefused =
         requested.isPresent() && (processor.initialState() != null || processor.lookBack() > 0);
     this.range = isRefused || topic() == null ? null : requested.orElse(null);
@@ -157,8 +157,9 @@ public final class DeadLetterReplay {
     if (!stage.inputs().contains(source) && !source.equals(stage.onPoison().deadLetterTopic())) {
       return false;
     }
-    // Match either the group, which survives a rename, or the names, which survive a change of
-    // group. Earlier releases write neither the group nor the pipeline header.
+    // Match either the consumer group or the stage and pipeline names. The group stays the same if
+    // the stage is renamed, and the names stay the same if the group changes. Earlier releases
+    // write neither the group nor the pipeline header.
     var pipeline = headers.apply(DeadLetterHeaders.PIPELINE);
     return headers.apply(DeadLetterHeaders.GROUP).equals(stage.group())
         || headers.apply(DeadLetterHeaders.STAGE).equals(stage.name())

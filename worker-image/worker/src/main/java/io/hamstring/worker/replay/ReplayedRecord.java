@@ -36,9 +36,12 @@ record ReplayedRecord(
   }
 
   /**
-   * The input topic from which the record originally came. The topic header of a record that failed
-   * during a replay contains the dead-letter topic. Workers before 0.4.0 did not record the first
-   * topic, which is then known only if the stage has a single input.
+   * The input topic from which the record originally came, or empty if it is unknown.
+   *
+   * <p>The first-topic header is preferred, because the topic header contains the dead-letter topic
+   * if the record failed again during a replay. Workers before 0.4.0 did not write the first-topic
+   * header. For their dead letters from a replay, the topic is known only if the stage has a single
+   * input.
    */
   static Optional<String> firstTopicOf(List<RecordHeader> headers, WorkerSettings.Stage stage) {
     var inputs = stage.inputs();
@@ -51,8 +54,8 @@ record ReplayedRecord(
   }
 
   /**
-   * Reads a header added by this dead letter. Earlier headers of the same name came with the record
-   * from another stage, and are ignored.
+   * Reads a header that the worker added when it wrote this dead letter. Earlier headers with the
+   * same name are ignored, because they came with the record from another stage.
    */
   private static Optional<String> added(List<RecordHeader> headers, String name) {
     return headers.subList(firstAdded(headers), headers.size()).stream()

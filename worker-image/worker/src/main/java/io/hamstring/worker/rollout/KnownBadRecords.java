@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The records that a version on trial may dead-letter or skip: replayed dead letters, and an offset
- * range starting at each record that also blocked the proven version. Failures on these records do
- * not count against the version.
+ * The records that a version may dead-letter or skip during its canary trial, without failing the
+ * trial. These are replayed dead letters, and records that also block the proven version. Each
+ * blocking record starts a range of up to {@link #RANGE_LENGTH} offsets that count as bad too.
  */
 final class KnownBadRecords {
 
@@ -35,10 +35,12 @@ final class KnownBadRecords {
   }
 
   /**
-   * Opens a range wherever this worker is blocked on the same record as the proven version.
+   * Starts a range in each partition where this worker is blocked on the same record as the proven
+   * version. Without a dead-letter topic, skipped records are lost, so unproven code gets a range
+   * of only the blocking record.
    *
-   * @param runsProvenCode whether only {@code onPoison} changed. Skipped records are lost, so
-   *     unproven code may skip only the blocking record itself.
+   * @param blockedRecords the IDs of the records that block the proven workers
+   * @param runsProvenCode whether only {@code onPoison} differs from the proven version
    */
   void update(WorkerReport report, Set<String> blockedRecords, boolean runsProvenCode) {
     int length = deadLetterTopic != null || runsProvenCode ? RANGE_LENGTH : 1;
@@ -64,7 +66,10 @@ final class KnownBadRecords {
         new Partition(report.topic(), report.partition()), FailedRecord.nextIn(report).offset());
   }
 
-  /** Whether a regular input partition is advancing through its range. */
+  /**
+   * Whether an input partition is currently processing records within its known-bad range. False if
+   * the partition is blocked, and for the dead-letter topic.
+   */
   boolean isInRange(PartitionReport report) {
     return report.waiting() == null
         && !report.topic().equals(deadLetterTopic)

@@ -11,21 +11,26 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Watches the whole group while a worker in a canary trial has no records. Either the stage has no
- * traffic at all, or the worker must take over a busy partition from another member. A slow stage's
- * offsets rarely change, so a backlog counts as traffic until its owner seems stuck.
+ * Finds a partition with traffic for a worker that has no records during its canary trial. It
+ * samples the offsets of the whole group. Either the stage has no traffic at all, or the worker
+ * must take over a busy partition from another member.
+ *
+ * <p>A partition is busy if its offsets change. A slow stage's offsets rarely change, so a
+ * partition with a backlog also counts as busy until the commit timeout has passed.
  */
 final class TrafficSearch {
 
   /**
-   * The interval between traffic samples. It is longer than the heartbeat interval, within which a
-   * new member receives its partitions.
+   * The interval between samples of the group's offsets. If nothing changes for this long, the
+   * partitions count as quiet. It is longer than the heartbeat interval, within which a new member
+   * receives its partitions.
    */
   private static final Duration QUIET_TIME = Duration.ofSeconds(7);
 
   /**
-   * The handovers to try before slowing down. One may not be enough, because the assignor decides
-   * which member gets the partition.
+   * The number of partition handovers after which each further one waits for {@link
+   * #SLOW_HANDOVER_DELAY}. One handover may not be enough, because the assignor decides which
+   * member gets the partition.
    */
   private static final int QUICK_HANDOVERS = 4;
 
@@ -101,7 +106,9 @@ final class TrafficSearch {
     }
     busySince = busySince == null ? since : busySince;
     var own = partitionsOf(report.partitions());
-    // Each handover aborts the owner's work, so a backlog that does not move justifies only one.
+    // Request no handover if this worker has traffic, or if no offset has changed since the last
+    // handover. Each handover aborts the owner's transaction, so a backlog that does not move
+    // justifies only one.
     if (awaitsCommit || hasOwnTraffic || busy.stream().anyMatch(own::contains)) {
       return Optional.empty();
     }
@@ -128,7 +135,9 @@ final class TrafficSearch {
     return Optional.of(busy);
   }
 
-  /** The matching partitions, except those in which this worker is waiting. */
+  /**
+   * The group's partitions that match the predicate, except those that are blocked in this worker.
+   */
   private List<Partition> unblocked(WorkerReport report, Predicate<Partition> matches) {
     var waiting =
         partitionsOf(

@@ -9,13 +9,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the current attempt of a canary trial is measured against.
+ * The pass and failure criteria for the current attempt of a canary trial.
  *
+ * @param tolerance how many records may fail
  * @param duration how long the version must run without failures
  * @param batchTime how long the proven version's slow batches take
- * @param minCommitTimeout the configured duration. A retrial does not extend it, because a hanging
- *     version would then block its partitions for minutes.
+ * @param minCommitTimeout the minimum time for which records may wait for a commit. It equals the
+ *     configured trial duration even in a longer retrial, because a hanging version would otherwise
+ *     block its partitions for minutes.
  * @param runsProvenCode whether only {@code onPoison} differs from the proven version
+ * @param isAlone whether no other version has working pods that could take over the partitions
  */
 record TrialCriteria(
     Tolerance tolerance,
@@ -26,16 +29,18 @@ record TrialCriteria(
     boolean isAlone) {
 
   /**
-   * Derives the criteria from the rollout ConfigMap. A failure is pending until the ConfigMap
-   * excuses it, because the kubelet can take longer to update the ConfigMap than a short retrial
-   * lasts.
+   * Derives the criteria from the rollout ConfigMap.
+   *
+   * <p>After a failure, the strict criteria of {@link Verdict#PENDING} apply until the ConfigMap
+   * shows that the operator has excused the failure. The worker does not wait for the ConfigMap to
+   * demand them, because the kubelet can take longer to update it than a short retrial lasts.
    *
    * @param failed the latest record on which this worker has failed
    */
   static TrialCriteria of(String version, RolloutState rollout, Optional<FailedRecord> failed) {
     var policy = rollout.policy();
-    // A version that is being replaced by a newer one is never excused, unless it is the proven
-    // version.
+    // If a newer version is replacing this one, this version's failures stay pending and are never
+    // excused. The proven version is exempt from this rule.
     var isJudged = policy.flags().contains(Flag.JUDGED) && !rollout.proven().equals(version);
     var verdict =
         failed

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link VersionTrial} of a worker on a thread of its own, if its version needs one. Until
- * it ends, the worker discards only records that are known to be bad.
+ * Runs the worker's {@link VersionTrial} on a separate thread, if its version requires a canary
+ * trial. Until the trial has passed, the worker dead-letters or skips only records that are known
+ * to be bad.
  */
 final class TrialRunner implements AutoCloseable {
 
@@ -35,7 +36,7 @@ final class TrialRunner implements AutoCloseable {
   private final ProcessingLoop loop;
   private final WorkerThreads threads;
 
-  // The trial and its thread are both null if the version requires no trial.
+  // The canary trial. This field and {@link #thread} are null if the version requires no trial.
   private final VersionTrial trial;
   private final ScheduledExecutorService thread;
 

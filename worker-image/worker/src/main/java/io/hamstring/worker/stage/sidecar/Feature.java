@@ -11,8 +11,8 @@ enum Feature {
   /** All values and states are sent as bytes. */
   BASE64,
   /**
-   * A key may occur several times in a request, because the sidecar carries each key's state from
-   * one record to the next.
+   * The same record key may occur several times in a request. The sidecar then passes that key's
+   * state from one record to the next itself.
    */
   REPEATED_KEYS,
   /** The sidecar can return results for only the first records of a request. */

@@ -35,8 +35,8 @@ final class RequestBody {
   private static final long STOP_AFTER_MILLIS = 250;
 
   /**
-   * The sidecar is also asked to stop at the timeout or the maximum response size divided by this
-   * value.
+   * The divisor for the safety margin of {@link Feature#STOP}. The sidecar is asked to stop after a
+   * quarter of the request timeout at the latest, or at a quarter of the maximum response size.
    */
   private static final int STOP_RESERVE = 4;
 

@@ -34,14 +34,14 @@ final class SidecarConnection implements AutoCloseable {
   private static final int MAX_HEADERS = 200;
 
   /**
-   * Limits each read and write, because the JDK caches a buffer per thread as large as the largest
-   * one.
+   * The maximum size of one socket read or write. For each thread, the JDK caches a buffer as large
+   * as the largest transfer.
    */
   private static final int PIECE_BYTES = 64 << 10;
 
   /**
-   * A connection that was idle for longer is not reused. Servers close idle connections after two
-   * seconds or more, which must not coincide with a request.
+   * The longest idle time after which a connection is still reused. Servers close idle connections
+   * after two seconds or more, and a request sent at that moment would fail.
    */
   private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(1);
 
@@ -72,8 +72,9 @@ final class SidecarConnection implements AutoCloseable {
   }
 
   /**
-   * Whether the connection is still open and recently used. If a request on it then fails, the
-   * sidecar is known to have received that request.
+   * Whether the connection is still open and has been idle for less than {@link #MAX_IDLE_TIME}. If
+   * a request on such a connection fails, the failure is not caused by a stale connection, so the
+   * sidecar is known to have received the request.
    */
   boolean isReusable() {
     try {
@@ -99,7 +100,8 @@ final class SidecarConnection implements AutoCloseable {
     try {
       write(path, json);
     } catch (IOException closed) {
-      // A server may refuse a long request, and close the connection before it has read it.
+      // Try to read the response anyway. A server may reject a large request, and close the
+      // connection before it has read all of it.
       try {
         return read(maxBodyBytes);
       } finally {
