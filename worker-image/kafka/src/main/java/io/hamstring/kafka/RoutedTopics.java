@@ -22,9 +22,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Resolves the destination names that a custom stage uses to topics. An existing topic takes
- * precedence over a downstream stage of the same name. If neither exists, only the record sent
- * there fails, whereas the producer would wait for the topic and then fail for all partitions. Used
- * by one thread at a time.
+ * precedence over a downstream stage of the same name. Used by one thread at a time.
+ *
+ * <p>If neither exists, only the record with that destination is rejected. Without this check, the
+ * producer would wait for the topic and then fail for all partitions.
  */
 final class RoutedTopics {
 
@@ -71,8 +72,9 @@ final class RoutedTopics {
   }
 
   /**
-   * Resolves a stage name. The existence check avoids the producer, whose metadata request could
-   * auto-create a topic with that name.
+   * Returns the input topic of the downstream stage {@code name}, or {@code name} itself if a topic
+   * with that name exists. The producer is not used for this check, because its metadata request
+   * could auto-create the topic.
    */
   private String topicOfStage(String name) {
     var topic = destinations.topicOf(name).orElseThrow();

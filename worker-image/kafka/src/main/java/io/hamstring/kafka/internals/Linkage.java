@@ -24,7 +24,7 @@ public final class Linkage {
 
   /**
    * Why the hand-written protocol requests cannot be used, with the remedy; empty if they work. The
-   * first call runs the {@link DryRun}, and logs a warning if it fails.
+   * first call runs the {@code DryRun}, and logs a warning if it fails.
    */
   public static Optional<String> problem() {
     return Optional.ofNullable(problem);
