@@ -21,9 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds out from a worker's reports whether its version works. Proof is a committed output or
- * delivery, and then a period without failures. A stage that only drops records needs a longer
- * period with traffic. Times count from the start of the worker.
+ * Determines from a worker's reports whether its version passes the canary trial. A version passes
+ * if it commits an output or a delivery, and then runs for the trial duration without failures. A
+ * stage that only drops records has no output, so it must have traffic for at least {@link
+ * #REQUIRED_TRAFFIC_TIME}. Times are measured from the start of the worker.
  */
 final class VersionProof {
 
@@ -38,8 +39,8 @@ final class VersionProof {
   static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * Failures that are more likely caused by the worker's version than by the cluster, if the worker
-   * has had records.
+   * The failure kinds that count against the version once the worker has had records. They are more
+   * likely caused by the version than by the cluster.
    */
   private static final Set<FailureKind> OWN_FAILURES =
       Set.of(
@@ -49,9 +50,11 @@ final class VersionProof {
           FailureKind.PROCESSOR_UNAVAILABLE);
 
   /**
-   * Records in a partition that are waiting for the next commit after offset {@code committed}.
+   * Tracks how long a partition's records have been waiting for a commit.
    *
-   * @param time how long they have waited, excluding recoveries and restores
+   * @param committed the partition's committed offset when the wait began
+   * @param since when the wait began
+   * @param time how long the records have waited, excluding recoveries and restores
    */
   private record Wait(long committed, Duration since, Duration time) {}
 
@@ -84,7 +87,8 @@ final class VersionProof {
   private boolean isWorking;
   private boolean isProven;
 
-  // Each of these times is null until the event has occurred.
+  // When the worker last committed records. This field and the following times are null until their
+  // event has occurred.
   private Duration committedAt;
   private Duration trafficSince;
   private Duration trafficAt;
@@ -109,7 +113,10 @@ final class VersionProof {
     return committedAt != null && committedAt.compareTo(time) >= 0;
   }
 
-  /** Ends a failed attempt. Its good and its failed records still count towards the tolerance. */
+  /**
+   * Resets the trial for its next attempt after a failure. The failed attempt's successful and
+   * failed records still count towards the tolerated failure rate, except for known bad records.
+   */
   void startAgain(WorkerReport report, KnownBadRecords knownBad) {
     report.partitions().stream()
         .filter(Predicate.not(knownBad::containsNextOf))
@@ -165,13 +172,15 @@ final class VersionProof {
     }
     troubleSince = null;
     if (isDiscardingKnownBad(report, knownBad) && !criteria.runsProvenCode()) {
-      // Failures inside a known-bad range are invisible to the trial, so this time proves nothing.
+      // Restart the trial period. Records in a known-bad range are discarded without failing the
+      // trial, so this time does not show that the version works.
       trialStart = trialStart == null ? null : now;
       trialEnd = null;
       trafficTime = Duration.ZERO;
     }
     advanceTrial(criteria, !tolerated.isEmpty(), now);
-    // A record that has waited since before the end of the trial may still fail.
+    // Pass only when no record has been waiting since before the end of the trial period, because
+    // such a record may still fail.
     isProven =
         trialEnd != null
             && report.recovery() == null
@@ -184,7 +193,10 @@ final class VersionProof {
         : Optional.of(Failure.timeout(limit, stuckRecord(judged)));
   }
 
-  /** Time during which the worker waits for a lookup table counts neither for nor against it. */
+  /**
+   * Updates how long each partition has waited for a commit. Time during which a lookup table
+   * blocks the worker counts neither towards the commit timeout nor towards the trial period.
+   */
   private void countTime(
       WorkerReport report, List<PartitionReport> judged, Duration elapsed, Duration now) {
     boolean waitsForTable =
@@ -195,7 +207,8 @@ final class VersionProof {
       }
       countWaits(judged, waitsForTable ? Duration.ZERO : elapsed, now);
     }
-    // A stage that keeps committing is only slowed down by its table, so its trial continues.
+    // Pause the trial period only if commits have stopped. A stage that keeps committing is merely
+    // slowed down by its table.
     if (waitsForTable && trialStart != null && !hasCommittedSince(now.minus(MAX_FAILURE_TIME))) {
       trialStart = trialStart.plus(elapsed);
     }
@@ -206,7 +219,8 @@ final class VersionProof {
     if (trialStart == null && trafficTime.compareTo(REQUIRED_TRAFFIC_TIME) >= 0) {
       trialStart = trafficSince;
     } else if (trialStart == null && hasToleratedFailures && isOutputShown) {
-      // Blocked partitions produce no further output that could start the trial.
+      // Start the trial period now, because the blocked partitions produce no further output that
+      // could start it.
       trialStart = now;
     }
     if (trialEnd == null
@@ -224,7 +238,10 @@ final class VersionProof {
         .anyMatch(partition -> discarded > before || hasRecords(partition));
   }
 
-  /** The record whose call has not returned. Empty if the worker is waiting for Kafka instead. */
+  /**
+   * The record on which the stage code has been hanging the longest. Empty if the worker is waiting
+   * for Kafka instead.
+   */
   private Optional<FailedRecord> stuckRecord(List<PartitionReport> judged) {
     var longest = longestWait();
     return judged.stream()
@@ -235,8 +252,9 @@ final class VersionProof {
   }
 
   /**
-   * Whether a slow state restore is in progress. It would delay any version, and also delays the
-   * restores of the other partitions.
+   * Whether a partition is waiting for its state to be restored. That time does not count against
+   * the version, because a slow restore would delay any version. It also delays the restores of the
+   * other partitions.
    */
   private static boolean isRestoring(WorkerReport report) {
     return report.partitions().stream()
@@ -284,8 +302,10 @@ final class VersionProof {
   }
 
   /**
-   * All blocked partitions if the failures of all attempts are within the tolerance, otherwise
-   * none. A lone version gets no further attempt, so it can also pass on the current one alone.
+   * Returns the partitions that are blocked on a failed record if the failure rate is within the
+   * tolerance, and otherwise an empty list. The rate covers all attempts. If no other version has
+   * working pods, there is no further attempt, so it is also enough if the current attempt's rate
+   * is within the tolerance.
    */
   private List<PartitionReport> toleratedFailures(
       List<PartitionReport> busy, TrialCriteria criteria) {
@@ -299,7 +319,10 @@ final class VersionProof {
     return isTolerated ? blocked : List.of();
   }
 
-  /** The wait of this partition, unless it has committed since. */
+  /**
+   * The partition's ongoing wait for a commit; empty if there is none, or the partition has
+   * committed since the wait began.
+   */
   private Optional<Wait> waitIn(PartitionReport partition) {
     return Optional.ofNullable(waits.get(partitionOf(partition)))
         .filter(wait -> wait.committed() == partition.committed());
@@ -310,7 +333,8 @@ final class VersionProof {
   }
 
   /**
-   * Whether a rebalance or a recovery took away records on which the version may have been hanging.
+   * Whether a rebalance or a recovery took away records that had waited at least {@link
+   * #MAX_FAILURE_TIME} for a commit. The version may have been hanging on those records.
    */
   private boolean hasLostLongWait(WorkerReport report, Duration now) {
     var lost = new HashMap<>(waits);
@@ -339,8 +363,9 @@ final class VersionProof {
   }
 
   /**
-   * How long records can wait for a commit. Partitions are processed in turn, so each may wait for
-   * one batch of every other.
+   * How long records may wait for a commit before the trial fails. The limit grows with the number
+   * of waiting partitions, because they are processed in turn and each may wait for one batch of
+   * every other.
    */
   private Duration commitTimeout(WorkerReport report, Duration provenBatch) {
     var ownBatch = report.latencies() == null ? Duration.ZERO : report.latencies().batchP99();

@@ -23,28 +23,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The canary trial of a worker whose version is not proven. Kubernetes terminates an old pod once
- * this pod is ready, so the worker becomes ready only with {@linkplain VersionProof proof}, or if
- * the version has never failed and there are no records to test it with. After a failure, the
- * worker releases its partitions to the old workers and retries later. One thread calls {@link
- * #update}; any thread may call the other methods.
+ * The canary trial of a worker whose version is not proven. The trial runs in the worker, so that
+ * it also protects the stage while the operator is down. One thread calls {@link #update}; any
+ * thread may call the other methods.
  *
- * <p>The trial runs in the worker, so that it also protects the stage while the operator is down.
+ * <p>Kubernetes terminates an old pod once this pod is ready, so the worker becomes ready only when
+ * its version {@linkplain VersionProof has passed}. As an exception, a version that has never
+ * failed becomes ready untested if there are no records to test it with. After a failure, the
+ * worker releases its partitions to the old workers and retries later.
  */
 public final class VersionTrial {
 
   /**
-   * How long a recovery can last before it is reported as a trial failure. A worker without
-   * partitions delays no records, and its sidecar may still be starting.
+   * How long a recovery may keep the worker out of its group before this is reported as a trial
+   * failure. Waiting is harmless, because a worker without partitions delays no records, and its
+   * sidecar may still be starting.
    */
   private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(25);
 
-  /** The backoff before a retrial doubles with each failure. */
+  /** The backoff before the first retrial. It doubles with each further failure. */
   private static final Duration FIRST_BACKOFF = Duration.ofSeconds(40);
 
   private static final int MAX_DOUBLINGS = 4;
 
-  /** A worker that has committed within this time does not need other partitions. */
+  /**
+   * How long a commit counts as recent traffic. A worker with recent traffic does not take over
+   * another member's partition.
+   */
   private static final Duration RECENT_TRAFFIC = Duration.ofSeconds(30);
 
   private static final int REPORTED_HANDOVERS = 16;
@@ -124,7 +129,10 @@ public final class VersionTrial {
         report.diagnostics().withTrial(trial, failure.stream().toList()));
   }
 
-  /** Adds the latest record that failed the trial, until the trial passes. */
+  /**
+   * Adds the record on which the trial last failed to the report extensions. Adds nothing once the
+   * trial has passed.
+   */
   public ReportExtensions addTo(ReportExtensions extensions) {
     return isPassed ? extensions : extensions.withFailedRecord(failedRecord);
   }
@@ -132,13 +140,13 @@ public final class VersionTrial {
   /** Advances the trial. {@code now} is the monotonic time since the trial began. */
   public void update(WorkerReport report, RolloutState rollout, Duration now) {
     var criteria = TrialCriteria.of(version, rollout, Optional.ofNullable(failedRecord));
-    // Require an exact match: unreadable rollout files yield an empty version, which proves
-    // nothing.
+    // Compare with equals instead of calling accepts(). Unreadable rollout files yield an empty
+    // accepted version, which must not pass the trial.
     if (rollout.accepted().equals(version)) {
       pass();
     } else if (now.compareTo(backoffUntil) < 0 && !criteria.isAlone()) {
       proof.ignoreCommits(report.counters());
-      // The role expires unless it is assigned again.
+      // Assign the role on every update, because it would otherwise expire.
       worker.assignRole(WorkerRole.STANDBY);
     } else {
       backoffUntil = Duration.ZERO;
