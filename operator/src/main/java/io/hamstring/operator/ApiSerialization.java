@@ -13,9 +13,10 @@ import java.io.InputStream;
 /**
  * Reads API server responses as {@link StoredJson}.
  *
- * <p>A response can still be unreadable, for example under another CRD. JOSDK 5.2.3 stops a watch
- * permanently if a Jackson exception is among the causes of its failure. The exceptions of this
- * class have no cause, so the informer retries the list request until it succeeds.
+ * <p>A response can still be unreadable, for example if a different version of the CRD is
+ * installed. The Java Operator SDK 5.2.3 stops a watch permanently if a Jackson exception is among
+ * the causes of its failure. This class therefore throws exceptions without a cause, so that the
+ * informer retries the list request until it succeeds.
  */
 final class ApiSerialization extends KubernetesSerialization {
 

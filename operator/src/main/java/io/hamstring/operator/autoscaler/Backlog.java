@@ -31,8 +31,9 @@ record Backlog(BacklogHistory history, List<Partition> partitions, Duration wind
   }
 
   /**
-   * The whole stage's record flow since the backlog began, limited to the window. Empty if commits
-   * have stopped, or have only just begun, as they do after a partition is unblocked.
+   * Returns the record flow of the whole stage since the backlog began, but at most for {@code
+   * window}. The result is empty if the lagging partitions committed nothing in that time. It is
+   * also empty if their commits have only just begun, for example after a partition was unblocked.
    */
   Optional<Flow> flow() {
     return partitions.stream()

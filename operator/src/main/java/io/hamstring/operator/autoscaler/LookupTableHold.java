@@ -12,8 +12,12 @@ final class LookupTableHold {
   private LookupTableHold() {}
 
   /**
-   * The decision for a stage that waited for a table while its load was measured. The measurement
-   * reflects the wait and not the workers' speed, so the known rate is kept.
+   * Returns the scaling decision for a stage that waited for a lookup table while its load was
+   * measured. A scale-up is cancelled. The previous per-worker rate is kept, because the new
+   * measurement reflects the waiting time and not the workers' speed.
+   *
+   * @param before the previous decision
+   * @param byLoad the new decision, based on the load alone
    */
   static ScalingDecision apply(ScalingDecision before, ScalingDecision byLoad, Instant now) {
     return switch (byLoad.reason()) {

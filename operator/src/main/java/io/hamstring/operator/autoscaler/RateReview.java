@@ -29,8 +29,9 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   private static final double SLOW = 0.8;
 
   /**
-   * The backoff, indexed by the number of attempts, in multiples of the autoscaler's scale-down
-   * delay. By default, these are no pause, 20 minutes, three hours and a day.
+   * The backoff before the next attempt with fewer workers, indexed by {@code tries}. The values
+   * are multiples of the autoscaler's scale-down delay. With the default delay, they are no pause,
+   * 20 minutes, three hours and a day.
    */
   private static final List<Integer> PAUSES = List.of(0, 4, 36, 288);
 
@@ -48,9 +49,10 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   }
 
   /**
-   * Returns the review after the autoscaler has discarded {@code rate}. The usual rate is kept only
-   * during an incident. A rate that stays slow through all attempts is not an incident, unless
-   * calls have become faster.
+   * Returns the review after the autoscaler has discarded {@code rate}. {@code usualRate} is kept
+   * only if {@code rate} is slow, which suggests an incident. If the rate is still slow once the
+   * backoff has reached its maximum, {@code usualRate} is reset too, unless the stage's calls have
+   * become faster.
    */
   RateReview forgetting(double rate, Duration callTime) {
     boolean isIncident = isSlow(rate) && (tries < DAILY || areCallsFaster(callTime));
@@ -67,8 +69,8 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   }
 
   /**
-   * Returns the review after the workers have each processed at least {@code rate} without a
-   * backlog.
+   * Returns the review after each worker has kept up with a per-worker rate of at least {@code
+   * rate}, without a backlog.
    */
   RateReview shown(double rate, boolean isAtMinimum) {
     boolean isOver = isAtMinimum || !isSlow(rate);

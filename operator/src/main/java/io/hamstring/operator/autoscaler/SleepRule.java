@@ -36,8 +36,8 @@ public record SleepRule(
   private static final Duration MAX_SLEEP = Duration.ofDays(1);
 
   /**
-   * The longest time for which a stage counts as waking. After that, it is treated like any other
-   * stage that lacks a worker.
+   * The longest time for which a woken stage keeps the {@code WAKING} reason. After that, it is
+   * treated like any other stage that lacks a worker.
    */
   private static final Duration MAX_WAKE_TIME = Duration.ofMinutes(1);
 
@@ -75,7 +75,8 @@ public record SleepRule(
   }
 
   /**
-   * Appends to the scaling message of an awake stage when it will sleep, or what keeps it awake.
+   * Extends the scaling message of an awake stage. The addition says when the stage will sleep, or
+   * what keeps it awake.
    */
   ScalingDecision withOutlook(ScalingDecision awake) {
     var outlook =
@@ -150,8 +151,9 @@ public record SleepRule(
   }
 
   /**
-   * When a sleeping stage must wake to commit its offsets again. A hash of the stage's name
-   * shortens the sleep by up to a quarter, so that many stages do not wake at once.
+   * Returns the time at which a stage that fell asleep at {@code since} must wake, so that a worker
+   * commits the offsets again before they expire. A hash of the stage's name shortens the sleep by
+   * up to a quarter, so that many stages do not wake at once.
    */
   private Instant endOfSleep(Instant since) {
     var longest =

@@ -21,7 +21,10 @@ public sealed interface StateDemand {
     }
   }
 
-  /** Nothing proves that the state would fit in fewer workers. */
+  /**
+   * The operator cannot tell whether the state would fit in fewer workers, so the current count is
+   * the minimum.
+   */
   record Uncertain(String reason) implements StateDemand {}
 
   /**
@@ -29,7 +32,8 @@ public sealed interface StateDemand {
    *
    * @param canBeSpread whether the worker's state is in several partitions, so that scaling up can
    *     help
-   * @param isSettled whether the shortage has outlasted the latest rebalance and its restores
+   * @param isSettled whether the shortage persists after the latest rebalance and the state
+   *     restores that followed it
    */
   record Shortage(String reason, boolean canBeSpread, boolean isSettled) implements StateDemand {}
 }

@@ -37,8 +37,9 @@ final class StateDemandEstimator {
   /**
    * Estimates how many workers the stage's state requires.
    *
-   * @param steadySince a time since which the consumer group has had all its workers and the same
-   *     assignment; empty if it has changed recently
+   * @param before the previous scaling decision
+   * @param steadySince since when the consumer group has had all its workers and an unchanged
+   *     assignment; empty if the group has changed recently
    */
   StateDemand estimate(ScalingDecision before, Optional<Instant> steadySince) {
     boolean isStateful =
@@ -99,9 +100,10 @@ final class StateDemandEstimator {
   }
 
   /**
-   * Whether the worker's state memory is at the warning level, but its largest store alone is not.
-   * A stage that bounds its own state is excluded: it never warns, and would fill any number of
-   * workers.
+   * Whether spreading the worker's stores over more workers would clear its memory warning. That is
+   * the case if the total size is at the warning level, but the largest store alone is below it.
+   * Returns false for a stage that limits its own state, because such a stage never warns and would
+   * fill any number of workers.
    */
   private static boolean canSpreadBelowWarning(WorkerStateMemory worker) {
     long largest = storeSizes(worker).max(Comparator.naturalOrder()).orElse(0L);
@@ -169,8 +171,8 @@ final class StateDemandEstimator {
   }
 
   /**
-   * Finds the minimum worker count at which no assignment can fill a worker's state memory to
-   * {@link StateUsage#CLEAR_PERCENT}.
+   * Finds the minimum worker count at which each worker's state memory stays below {@link
+   * StateUsage#CLEAR_PERCENT}, however the partitions are assigned.
    */
   private StateDemand measured(int current) {
     var owners =

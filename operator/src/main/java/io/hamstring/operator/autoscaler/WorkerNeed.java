@@ -1,6 +1,6 @@
 package io.hamstring.operator.autoscaler;
 
-/** Whether a stage requires a worker for a reason other than its offsets. */
+/** Whether a stage requires a worker even though it has no unprocessed records. */
 public enum WorkerNeed {
   NONE,
   /**
@@ -9,8 +9,8 @@ public enum WorkerNeed {
    */
   KEEP,
   /**
-   * The stage requires a worker because of any other problem, a replay, a drain or an unfinished
-   * rollout.
+   * The stage requires a worker because of a replay, a drain, an unfinished rollout or a problem
+   * other than an unreachable Kafka cluster.
    */
   START
 }

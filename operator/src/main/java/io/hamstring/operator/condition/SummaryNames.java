@@ -1,8 +1,8 @@
 package io.hamstring.operator.condition;
 
 /**
- * The types of the conditions that summarize a pipeline, and those of their reasons that other code
- * reads.
+ * The condition types that summarize a pipeline, such as {@code Ready}. This class also holds the
+ * reasons of these conditions that other code reads.
  */
 public final class SummaryNames {
 
@@ -12,7 +12,8 @@ public final class SummaryNames {
   public static final String STALLED = "Stalled";
   public static final String SPEC_VALID = "SpecValid";
 
-  // Reasons of Progressing. The other summary conditions repeat some of them.
+  // The reasons of the {@code Progressing} condition. The other summary conditions use some of them
+  // too.
   public static final String SETTLED = "Settled";
   public static final String ROLLOUT_IN_PROGRESS = "RolloutInProgress";
   public static final String ROLLOUT_FAILED = "RolloutFailed";

@@ -20,14 +20,14 @@ public final class WorkersSymptom {
 
   private WorkersSymptom() {}
 
-  /** Whether the stage lacks workers, and why. */
+  /** Evaluates whether the stage lacks workers, and why. */
   public static ObservedCondition of(StageWorkerStatus workers, Instant now) {
     return of(workers, List.of(), now);
   }
 
   /**
-   * Whether the stage lacks workers, counting the healthy canaries among the polled workers as
-   * ready.
+   * Evaluates whether the stage lacks workers. Healthy canaries in {@code polled} count as ready
+   * workers.
    */
   public static ObservedCondition of(
       StageWorkerStatus workers, List<WorkerObservation> polled, Instant now) {
@@ -46,9 +46,10 @@ public final class WorkersSymptom {
   }
 
   /**
-   * Whether the stage lacks workers, given the currently active symptom, which may be null. While
-   * workers are still missing, the advice for a failed rollout is replaced as soon as that rollout
-   * is over.
+   * Evaluates whether the stage lacks workers. If {@code active} blames a failed or halted rollout
+   * that is now over, and workers are still missing, its advice is replaced immediately.
+   *
+   * @param active the symptom that is currently reported, or null
    */
   public static ObservedCondition of(
       StageWorkerStatus workers,
@@ -60,7 +61,10 @@ public final class WorkersSymptom {
     return wasAboutRollout && found.keepsEarlier() ? missing(workers) : found;
   }
 
-  /** Whether the reason comes from the plan of a rollout, which is certain and does not flap. */
+  /**
+   * Whether the reason is a failed or halted rollout. These reasons come from the rollout plan, so
+   * they are certain and do not flap.
+   */
   static boolean isAboutRollout(String reason) {
     return reason.equals(ProblemReason.ROLLOUT_FAILED.id())
         || reason.equals(ProblemReason.ROLLOUT_HALTED.id());

@@ -149,7 +149,10 @@ public final class PipelineController
     return reconciler;
   }
 
-  /** The pipelines that may own any of these exclusive names, each with its effective spec. */
+  /**
+   * The pipelines that may own any of the {@code wanted} names, which only one pipeline is allowed
+   * to use. Each pipeline is returned with its effective spec.
+   */
   public Stream<HamstringPipeline> ownersOfNames(Set<String> wanted) {
     return storedNames.candidatesFor(wanted).stream()
         .flatMap(resource -> AppliedSpec.withEffectiveSpec(resource).stream());
@@ -161,10 +164,11 @@ public final class PipelineController
 
   /**
    * Lets the metrics report which pipelines have not been evaluated yet. A pipeline is not
-   * reconciled until its namespace has been listed, and no topic gets more partitions until all
-   * namespaces have been listed.
+   * reconciled until the informers have listed its namespace. No partitions are added to any topic
+   * until they have listed all namespaces.
    *
-   * @param unlistedNamespaces has a value only while this operator is the leader
+   * @param unlistedNamespaces supplies the namespaces that have not been listed yet; has a value
+   *     only while this operator is the leader
    */
   public void reportCoverage(Supplier<Optional<Set<String>>> unlistedNamespaces) {
     this.unlistedNamespaces = unlistedNamespaces;
@@ -241,7 +245,8 @@ public final class PipelineController
 
   private void forget(PipelineKey pipeline) {
     if (!supervisors.close(pipeline)) {
-      // A pipeline can be part of a name conflict before its first reconciliation.
+      // The conflict detector can know a pipeline that was never reconciled, and therefore has no
+      // supervisor.
       conflicts.forget(pipeline);
     }
   }

@@ -86,7 +86,10 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     return parts;
   }
 
-  /** Why a replay of this stage has to wait for its rollout; empty if it need not. */
+  /**
+   * Returns the reason why a replay must wait for the rollout of {@code stage}; empty if the replay
+   * can proceed.
+   */
   Optional<String> unfinishedRollout(String stage) {
     var plan = parts.planner().plans().get(stage);
     return plan == null ? Optional.of("the stage is not applied yet") : plan.unfinishedRollout();
@@ -134,7 +137,8 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         return;
       }
     }
-    // A reconciliation that raced with the deletion may have claimed names and watched Secrets.
+    // The supervisor was closed during this reconciliation, which may still have claimed names and
+    // started watching Secrets. Release them again.
     services.release(key);
   }
 
@@ -156,7 +160,10 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     }
   }
 
-  /** Updates the state, and returns whether a decision has changed. */
+  /**
+   * Re-evaluates the pipeline's state. Returns whether a stage's plan or scaling has changed, which
+   * requires a reconciliation.
+   */
   private synchronized boolean evaluate() {
     var before = state;
     if (before == null) {
@@ -185,8 +192,9 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
         || parts.drain().isActive()) {
       return WorkerNeed.START;
     }
-    // Clearing a problem may require a worker's report. The exception is an unreachable Kafka
-    // cluster, because a short outage must not wake all sleeping stages.
+    // Keep a stage with an active problem awake, because clearing the problem may require a
+    // worker's report. The exception is an unreachable Kafka cluster, because a short outage must
+    // not wake all sleeping stages.
     var problems = known.conditions().activeSymptoms().getOrDefault(stage, Map.of()).keySet();
     if (problems.stream().anyMatch(type -> type != SymptomType.KAFKA_UNREACHABLE)) {
       return WorkerNeed.START;
@@ -196,7 +204,8 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
 
   private boolean hasDrained() {
     var known = state;
-    // Until an edit is applied, the previous spec's stages still write to their topics.
+    // Check the drain only after the spec has been applied. Until then, the previous spec's stages
+    // still write to their topics.
     return known != null
         && known.outcome().isApplied()
         && parts.drain().onPolled(known.outcome().runningPipeline());

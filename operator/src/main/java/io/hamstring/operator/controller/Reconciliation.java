@@ -72,8 +72,8 @@ record Reconciliation(
   private enum Writes {
     ALL_OBJECTS,
     /**
-     * The stages of an earlier spec are still scaled, and can still be rolled back to their proven
-     * version.
+     * Only the plans of an earlier spec's stages are applied. These stages are still scaled, and
+     * can still be rolled back to their proven version.
      */
     PLANS_ONLY,
     NOTHING
@@ -93,7 +93,8 @@ record Reconciliation(
         () -> outcomeOf(target, apply(target, plan(target))),
         failure ->
             switch (target.writes()) {
-              // The status still requires plans for the running stages.
+              // Fall back to the earlier spec, because the status still requires plans for the
+              // running stages.
               case ALL_OBJECTS -> planAndApply(earlierAfter(failure));
               case PLANS_ONLY -> outcomeOf(target, failure);
               case NOTHING -> outcomeOf(target, target.result());
@@ -187,8 +188,8 @@ record Reconciliation(
   }
 
   /**
-   * Emits the Event before the warning is stored as reported, so that a crash in between cannot
-   * lose the Event.
+   * Emits an Event if the plan warns that a version produces no output. This runs before the
+   * warning is stored as reported, so that a crash in between cannot lose the Event.
    */
   private void reportMissingOutput(PlannedStage planned) {
     planned
@@ -198,8 +199,8 @@ record Reconciliation(
   }
 
   /**
-   * Determines which spec is running now. An edit that failed before it changed any Deployment does
-   * not count as running.
+   * Builds the outcome, which includes the spec that is running now. An edited spec does not count
+   * as running if applying it failed before any Deployment was changed.
    */
   private ReconcileOutcome outcomeOf(Target target, ApplyResult result) {
     var applied = supervisor.appliedSpec(resource).orElse(null);

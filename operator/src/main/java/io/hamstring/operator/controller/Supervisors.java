@@ -44,8 +44,8 @@ public final class Supervisors {
   }
 
   /**
-   * Closes the supervisor of a deleted pipeline, before a successor can be created. Returns whether
-   * the pipeline had a supervisor.
+   * Closes the supervisor of a deleted pipeline. A recreated pipeline cannot get its supervisor
+   * until the old one is closed. Returns whether the pipeline had a supervisor.
    */
   public boolean close(PipelineKey pipeline) {
     var isSupervised = pipelines.containsKey(pipeline);

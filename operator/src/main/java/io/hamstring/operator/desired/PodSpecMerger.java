@@ -48,9 +48,10 @@ final class PodSpecMerger {
   }
 
   /**
-   * The image sets the initial heap to a large fraction of the memory limit or, without a limit, of
-   * the node's memory. Overriding it in {@code _JAVA_OPTIONS} leaves {@code JAVA_TOOL_OPTIONS} and
-   * {@code JDK_JAVA_OPTIONS} to the spec and the image.
+   * Resets the initial heap to the JVM's default, for a worker without a memory limit. The image
+   * sets the initial heap to a large fraction of the limit, and without a limit that would be a
+   * fraction of the node's memory. The override uses {@code _JAVA_OPTIONS}, so that the spec and
+   * the image can still use {@code JAVA_TOOL_OPTIONS} and {@code JDK_JAVA_OPTIONS}.
    */
   private static Container withSmallInitialHeap(Container worker) {
     return worker.getEnv().stream().anyMatch(variable -> variable.getName().equals(JVM_OPTIONS))
@@ -65,9 +66,10 @@ final class PodSpecMerger {
   }
 
   /**
-   * Setting a resource's request or limit in the spec drops both of its defaults, because the
-   * request could otherwise exceed the limit. An empty object removes all defaults, so that a
-   * LimitRange can apply.
+   * Merges the spec's resource requirements over the defaults. If the spec sets the request or the
+   * limit of a resource, both defaults for that resource are dropped, because the request could
+   * otherwise exceed the limit. An empty object removes all defaults, so that a LimitRange can
+   * apply.
    */
   private static ResourceRequirements resources(
       ResourceRequirements defaults, ResourceRequirements own) {

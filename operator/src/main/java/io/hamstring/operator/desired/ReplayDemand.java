@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * What a replay needs from the workers of its stage.
  *
- * @param stoppedFor if the stage must have no workers, the reason for the status
+ * @param stoppedFor present if the stage must have no workers; the value is the reason that the
+ *     status shows
  * @param deadLetters the dead letters that the workers must process in addition to their inputs
  */
 public record ReplayDemand(Optional<String> stoppedFor, Optional<DeadLetterRange> deadLetters) {

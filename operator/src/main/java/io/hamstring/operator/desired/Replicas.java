@@ -7,7 +7,7 @@ import java.util.OptionalInt;
  *
  * @param isOwn whether the operator controls the count; otherwise it only preserves or restores the
  *     count
- * @param beforeStop the count to restore after the stage was stopped, which an autoscaler cannot
- *     know afterwards
+ * @param beforeStop the count from before the stage was stopped. The operator restores this count,
+ *     because an external autoscaler no longer knows it.
  */
 public record Replicas(int count, boolean isOwn, OptionalInt beforeStop) {}

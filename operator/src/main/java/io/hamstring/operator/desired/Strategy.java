@@ -6,7 +6,10 @@ public enum Strategy {
   START_FIRST,
   /** All new pods start at once, and each replaces an old one when it is ready. */
   START_ALL,
-  /** One old pod is terminated first, because there is no room for both. */
+  /**
+   * One old pod is terminated before its replacement starts, because the cluster has no capacity
+   * for both.
+   */
   STOP_FIRST,
   /** All old pods are terminated at once, because they do not work. */
   REPLACE_ALL,

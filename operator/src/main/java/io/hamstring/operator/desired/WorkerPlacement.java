@@ -22,7 +22,10 @@ final class WorkerPlacement {
 
   private static final String EVICTING_EFFECT = "NoExecute";
 
-  /** Kubernetes needs about 50 s to taint a lost node, and by default waits another 300 s. */
+  /**
+   * How long a worker pod stays on a failed node before it is evicted. Kubernetes needs about 50 s
+   * to taint a lost node, and by default waits another 300 s.
+   */
   private static final long TOLERATION_SECONDS = 15;
 
   private WorkerPlacement() {}
@@ -47,8 +50,9 @@ final class WorkerPlacement {
   }
 
   /**
-   * Uses anti-affinity, because a topology spread constraint would disable the scheduler's default
-   * constraints, which also spread pods across zones.
+   * Adds a preference for nodes that run no other worker of the stage. It uses anti-affinity,
+   * because a topology spread constraint would disable the scheduler's default constraints, which
+   * also spread pods across zones.
    */
   private static Affinity preferringOtherNodes(Affinity own, Map<String, String> stageSelector) {
     return new AffinityBuilder(own)

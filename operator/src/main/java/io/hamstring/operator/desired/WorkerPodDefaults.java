@@ -49,7 +49,10 @@ record WorkerPodDefaults(
     String configMap,
     String roleSecret) {
 
-  /** The "restricted" Pod Security Standard forbids user 0. No image defines this user. */
+  /**
+   * The user and group ID of the pod, which no image defines. The "restricted" Pod Security
+   * Standard forbids user 0.
+   */
   private static final long USER = 10_001;
 
   /** Only the pod's user and group can read the files. */
@@ -94,7 +97,8 @@ record WorkerPodDefaults(
         .withNewResources()
         .addToRequests("cpu", new Quantity("100m"))
         .addToRequests("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
-        // The heap is two thirds of the limit, or, without a limit, of the node's memory.
+        // The JVM uses two thirds of this limit as its heap. Without a limit, it would use two
+        // thirds of the node's memory.
         .addToLimits("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
         .endResources()
         .withNewSecurityContext()
@@ -265,8 +269,9 @@ record WorkerPodDefaults(
   }
 
   /**
-   * Fails after 25 to 30 s without an answer. A worker that is frozen or whose loop hangs cannot
-   * finish its batches, so the kubelet does not wait for the pod's grace period.
+   * The liveness probe, which fails after 25 to 30 s without a response. The kubelet then kills the
+   * worker after 2 s instead of the pod's grace period, because a frozen or hung worker cannot
+   * finish its batches.
    */
   private static Probe livenessProbe() {
     return probe("/livez", 5, 5).edit().withTerminationGracePeriodSeconds(2L).build();

@@ -10,15 +10,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers which pods were workers of one stage in this Kubernetes cluster. The same pipeline in
- * another cluster has IDs of the same form, so a missing pod alone does not prove that a worker is
- * dead.
+ * Remembers which pods were workers of one stage in this Kubernetes cluster. The same pipeline can
+ * also run in another cluster, with member and transactional IDs of the same form. A missing pod
+ * alone therefore does not prove that a worker is dead.
  */
 public final class OwnPods {
 
   /**
-   * How long a pod is remembered after it was deleted and Kafka stopped listing it. A poll lists a
-   * transaction only after it has been open for some seconds, and the poll itself may be late.
+   * How long a pod is remembered after it was deleted and Kafka stopped listing it. The pod's
+   * transaction can still show up in that time, because a poll lists only transactions that have
+   * been open for some seconds, and the poll itself may be late.
    */
   private static final Duration RETENTION = Duration.ofMinutes(2);
 
@@ -28,8 +29,8 @@ public final class OwnPods {
    */
   static final int MAX_DELETED = 100;
 
-  // Pods that exist or that Kafka may still list as a group member or in a transaction, in the
-  // order in which they were first seen.
+  // The pods that still exist, and deleted pods that Kafka may still list as a group member or as
+  // the owner of a transaction. They are ordered by when they were first seen.
   private final Set<String> inUse = new LinkedHashSet<>();
   private final Map<String, Instant> unusedSince = new HashMap<>();
 

@@ -56,8 +56,8 @@ public final class Suspicion {
   }
 
   /**
-   * Whether the worker reports that it has lost Kafka, or that no broker has answered for a while.
-   * A rebalance can also cause the latter.
+   * Whether the worker reports that it has lost its connection to Kafka, or that no broker has
+   * responded for a while. A rebalance can also cause the second kind of report.
    */
   static boolean missesKafka(WorkerReport report) {
     return reportsLostKafka(report)
@@ -73,7 +73,9 @@ public final class Suspicion {
     return !hasLostKafka || !missesKafka(own);
   }
 
-  /** Whether this report from another worker shows that only the suspected one has the problem. */
+  /**
+   * Whether a report from another worker shows that the problem is limited to the suspected worker.
+   */
   public boolean isSupportedBy(WorkerReport other) {
     return !reportsLostKafka(other) && (!hasLostKafka || commitsWithoutRecoveries(other));
   }

@@ -13,10 +13,11 @@ import java.util.Set;
 
 /**
  * Decides how long each worker of a stage may be unresponsive before it is fenced. The timeout is
- * {@code unresponsiveAfter}, and twice that until a report shows that the worker has started. A
- * worker that recently recovered gets at least twice the time for which it was unresponsive, up to
- * a maximum. An absence beyond that maximum, such as that of a lost node, does not extend the
- * timeout.
+ * {@code unresponsiveAfter}, and twice that until a report shows that the worker has started.
+ *
+ * <p>If a worker was recently unresponsive and recovered, its timeout is at least twice the length
+ * of that absence. The maximum is {@link #MAX_FACTOR} times {@code unresponsiveAfter}. A longer
+ * absence, for example on a lost node, does not extend the timeout.
  */
 final class UnresponsiveTimeouts {
 
@@ -39,7 +40,7 @@ final class UnresponsiveTimeouts {
 
   private final Map<String, Absence> longestAbsences = new HashMap<>();
 
-  /** The time of the first poll that each pod has missed since its last answer. */
+  /** For each pod that is not responding, the time of the first poll that it missed. */
   private final Map<String, Instant> awaySince = new HashMap<>();
 
   /**
@@ -107,7 +108,7 @@ final class UnresponsiveTimeouts {
     return leftToKafka.contains(pod);
   }
 
-  /** How long the worker is allowed to be unresponsive. */
+  /** How long the suspected worker is allowed to be unresponsive before it is fenced. */
   Duration forAnswer(StageSnapshot snapshot, Suspicion suspicion) {
     var usual = snapshot.stage().settings().unresponsiveAfter();
     var hasStarted =
@@ -125,9 +126,9 @@ final class UnresponsiveTimeouts {
   }
 
   /**
-   * How long the worker's records may wait without a commit, including the time for long batches.
-   * The batch times of all workers count, because the suspected worker's own report may be
-   * outdated.
+   * How long the suspected worker's records may wait without a commit. The timeout is half of
+   * {@link #forAnswer}, but at least twice the highest p99 batch time. The batch times of all
+   * workers count, because the suspected worker's own report may be outdated.
    */
   Duration forCommit(StageSnapshot snapshot, Suspicion suspicion) {
     var batch =

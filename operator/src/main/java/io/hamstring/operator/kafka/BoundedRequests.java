@@ -29,8 +29,8 @@ record BoundedRequests(
   static final int MAX_SIZE = 1_000;
 
   /**
-   * Sends the smallest topics first. If a request is rejected as a whole, each of its topics is
-   * retried separately.
+   * Sends the changes for {@code topics}, the smallest first. If Kafka rejects a request as a
+   * whole, each topic in that request is retried separately.
    */
   PartialResults<String, Void> send(Collection<String> topics) {
     var batches = batchesOf(topics);

@@ -124,8 +124,8 @@ public final class ChangelogProvisioner {
   }
 
   /**
-   * The changelogs to provision. An input topic with neither a description nor a failure was
-   * created in this poll.
+   * The changelogs to provision. If an input topic is in neither {@code described} nor {@code
+   * failures}, it was created in this poll, so its partition count comes from the spec.
    */
   private Stream<RequiredTopic> required(
       Map<String, TopicDescription> described,

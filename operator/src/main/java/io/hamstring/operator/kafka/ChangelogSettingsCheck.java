@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the configuration of changelog topics, and raises the tombstone retention that an earlier
- * release set. Used by one poll at a time.
+ * Reads the configuration of changelog topics. If a changelog still has the shorter tombstone
+ * retention of an earlier release, this class increases it to one day. Used by one poll at a time.
  */
 public final class ChangelogSettingsCheck {
 

@@ -19,8 +19,8 @@ import org.apache.kafka.clients.admin.TopicDescription;
 public record ClaimedTopics(TopicClaims claims, String clusterId, Consumer<TopicWarning> warnings) {
 
   /**
-   * The managed topics, without those that would get more partitions and may belong to another
-   * pipeline.
+   * Returns the managed topics of the pipelines. A topic that lacks partitions is left out, with a
+   * warning, if it may belong to another pipeline.
    */
   public List<RequiredTopic> topicsToProvision(
       Collection<PipelinePollConfig> pipelines, Map<String, TopicDescription> described) {

@@ -42,7 +42,10 @@ public final class ResponseSizeGuard {
                 : "it announces a response of " + size + " bytes"));
   }
 
-  /** Why a response was refused since the last call, if one was. */
+  /**
+   * Returns and clears the diagnosis of the last refused response; empty if no response was refused
+   * since the previous call.
+   */
   public Optional<ClusterConnectivity> takeRefusal() {
     return Optional.ofNullable(refusal.getAndSet(null));
   }

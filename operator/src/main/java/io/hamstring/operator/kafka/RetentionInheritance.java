@@ -23,8 +23,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 final class RetentionInheritance {
 
   /**
-   * Assumed if the brokers do not report their default retention, so that an input with a short
-   * retention does not shorten the new topic's.
+   * Kafka's default retention, which is assumed if the brokers do not report theirs. Without this
+   * assumption, an input with a short retention would shorten the new topic's retention.
    */
   private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
 
@@ -32,7 +32,10 @@ final class RetentionInheritance {
   private static final String CLEANUP = "cleanup.policy";
   private static final String TIERED_STORAGE = "remote.storage.enable";
 
-  /** Keeps the Event short for a topic with many sources. */
+  /**
+   * The maximum number of uninherited limits that the Event lists, which keeps the Event short for
+   * a topic with many sources.
+   */
   private static final int MAX_NAMED_LIMITS = 4;
 
   private final PartialResults<String, Config> sources;
@@ -72,8 +75,8 @@ final class RetentionInheritance {
   }
 
   /**
-   * Whether the lookup has a definite result for all of the topic's sources. Until then, the topic
-   * is not created.
+   * Whether the retention of each of the topic's sources was either read or definitely cannot be
+   * read. Until then, the topic is not created.
    */
   boolean isDecided(RequiredTopic topic) {
     return failuresOf(topic)

@@ -18,11 +18,12 @@ import org.apache.kafka.clients.admin.TopicDescription;
 /**
  * Keeps the operator from adding partitions to the input of a stateful custom stage, unless the
  * spec allows it. An existing changelog shows that a stage is stateful, even while it has no
- * workers. The state of built-in stages covers only the recent past, so their inputs may grow.
+ * workers. Partitions can be added to the inputs of built-in stages, because their state covers
+ * only the recent past.
  *
  * @param reportedChangelogs the changelogs of the stages whose workers report state
- * @param areResponsesCurrent whether only current brokers have responded; a stale broker might not
- *     know a changelog
+ * @param areResponsesCurrent whether only brokers that are connected to the controller have
+ *     responded; a stale broker might not know a changelog
  */
 public record StatefulInputs(
     Admin admin,
@@ -30,7 +31,10 @@ public record StatefulInputs(
     BooleanSupplier areResponsesCurrent,
     Consumer<TopicWarning> warnings) {
 
-  /** The managed topics, except those that have too few partitions but must not get more now. */
+  /**
+   * Returns the {@code managed} topics that can be provisioned now. A topic that lacks partitions
+   * is left out if a stateful custom stage reads it, or if that is still unknown.
+   */
   public List<RequiredTopic> topicsToProvision(
       List<RequiredTopic> managed,
       Collection<PipelinePollConfig> pipelines,
@@ -69,7 +73,8 @@ public record StatefulInputs(
   }
 
   /**
-   * Maps the changelog names that the custom stages would use for these topics to the input topic.
+   * Maps changelog names to input topics, for each custom stage that reads one of {@code topics}.
+   * The changelogs need not exist.
    */
   private static Map<String, String> inputsByChangelog(
       Collection<PipelinePollConfig> pipelines, Set<String> topics) {

@@ -26,8 +26,8 @@ public final class ClusterIdLookup implements ClusterIds {
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   /**
-   * The same client is retried after a timeout, because a slow authentication continues after the
-   * call has timed out.
+   * The maximum number of calls with the same client. A call that timed out is retried with the
+   * same client, because a slow authentication continues after the timeout.
    */
   private static final int CALLS_PER_CLIENT = 3;
 

@@ -34,8 +34,8 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
     implements StaleLogEndFilter.Lookup {
 
   /**
-   * The minimum number of responses. Of two brokers, at least one is not the suspected stale
-   * leader.
+   * The minimum number of brokers that must respond for a partition. With two responses, at least
+   * one does not come from the suspected stale leader.
    */
   private static final int MIN_BROKERS = 2;
 
@@ -80,7 +80,10 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
         .exceptionally(noClient -> Map.of());
   }
 
-  /** Each request is bounded by the admin client's own timeout. */
+  /**
+   * Reads the end offsets of the partitions, and omits those whose request fails. The admin
+   * client's own timeout limits each request.
+   */
   private static CompletableFuture<Map<TopicPartition, LeaderOffsets>> readWith(
       Admin admin, Set<TopicPartition> partitions) {
     var request =

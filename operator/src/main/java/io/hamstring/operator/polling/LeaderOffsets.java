@@ -14,8 +14,9 @@ record LeaderOffsets(long lastStable, long logEnd, int leaderEpoch) {
   }
 
   /**
-   * Chooses between this response and a later one. Only a higher leader epoch proves that this
-   * response was stale. Otherwise, the lower log end offset wins.
+   * Chooses between this response and a later one. The later response wins if it has a higher
+   * leader epoch, which is the only proof that this response was stale. Otherwise, the response
+   * with the lower log end offset wins.
    */
   LeaderOffsets followedBy(LeaderOffsets later) {
     return later.leaderEpoch > leaderEpoch || later.logEnd < logEnd ? later : this;

@@ -19,7 +19,10 @@ import org.apache.kafka.clients.admin.TransactionState;
 /** Lists the transactions that have been open for at least {@link #LONG_OPEN}. */
 final class LongTransactionLister {
 
-  /** A healthy producer commits faster than this unless its broker is down. */
+  /**
+   * How long a transaction must be open to be listed. A healthy producer commits sooner, unless its
+   * broker is down.
+   */
   static final Duration LONG_OPEN = Duration.ofSeconds(5);
 
   private static final String ALL = "";
@@ -34,7 +37,8 @@ final class LongTransactionLister {
   private LongTransactionLister() {}
 
   static CompletableFuture<Listing> list(Admin admin, Instant now) {
-    // Only version 1 of the request can filter by duration, and Redpanda has version 0.
+    // Fall back to filtering here if the broker cannot filter by duration. That requires version 1
+    // of the ListTransactions request, and Redpanda supports only version 0.
     return ask(admin, open().filterOnDuration(LONG_OPEN.toMillis()))
         .thenCompose(
             filtered ->

@@ -8,7 +8,10 @@ import java.time.Instant;
 /** Checks that a report has the fields that the operator relies on. */
 final class ReportValidator {
 
-  /** Times beyond this one overflow in calculations. */
+  /**
+   * The latest timestamp that a report is allowed to contain. Later times could overflow in
+   * calculations.
+   */
   private static final Instant MAX_TIME = Instant.parse("2200-01-01T00:00:00Z");
 
   private ReportValidator() {}

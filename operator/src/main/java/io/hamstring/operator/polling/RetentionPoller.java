@@ -117,7 +117,10 @@ final class RetentionPoller {
     }
   }
 
-  /** The setting by which Kafka deletes a topic's records; empty if there is none, or unknown. */
+  /**
+   * The retention setting that lets Kafka delete the topic's records, such as {@code
+   * retention.ms=1000}; empty if there is none or it has not been read.
+   */
   Optional<String> deletionLimitOf(String topic) {
     return Optional.ofNullable(deletionLimits.get(topic));
   }

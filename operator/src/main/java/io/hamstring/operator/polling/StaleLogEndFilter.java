@@ -10,9 +10,10 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Keeps the log ends of stale leaders out of a poll. A broker that is cut off from the controller
- * keeps responding as the leader, so a log end below a committed offset or an earlier log end is
- * verified with other brokers. Used by one poll at a time.
+ * Keeps the log end offsets of stale leaders out of a poll. A broker that is cut off from the
+ * controller keeps responding as the leader. If a reported log end is below a committed offset or
+ * an earlier log end, this class therefore verifies it with other brokers. Used by one poll at a
+ * time.
  */
 final class StaleLogEndFilter {
 
@@ -37,14 +38,16 @@ final class StaleLogEndFilter {
     private LeaderOffsets suspect;
 
     /**
-     * The number of polls from which {@link #suspect} was withheld. A real truncation is reported
-     * for as many polls, so that new records cannot hide it.
+     * The number of polls that showed the low log end before it was verified, at most {@link
+     * #POLLS_TO_REPORT}. If the truncation is real, {@link #suspect} is reported for the same
+     * number of polls, so that new records cannot hide the truncation.
      */
     private int withheldPolls;
 
     /**
-     * Whether the reported log end must be verified. A committed offset that remains beyond an
-     * already verified log end raises no new suspicion.
+     * Records a poll's offsets, and returns whether the log end must be verified. A committed
+     * offset raises a suspicion only when it changes, so the same truncation is not verified
+     * repeatedly.
      */
     boolean isSuspect(LeaderOffsets reported, long nowCommitted) {
       if (nowCommitted >= 0 && nowCommitted != committed) {
@@ -82,7 +85,8 @@ final class StaleLogEndFilter {
   }
 
   /**
-   * Returns the offsets to use for each suspect partition; empty if they could not be verified.
+   * Verifies each suspiciously low log end with other brokers. Returns the offsets to use for each
+   * of these partitions; the value is empty if the verification failed.
    *
    * @param committed the highest committed offset per partition, read before the log ends
    */

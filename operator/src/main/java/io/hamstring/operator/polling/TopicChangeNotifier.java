@@ -25,7 +25,8 @@ final class TopicChangeNotifier {
   private static final int MAX_NAMES = 3;
 
   /**
-   * The maximum age of a reported change, so that a restarted operator does not repeat old Events.
+   * How long after a change the operator still emits an Event for it. This limit keeps a restarted
+   * operator from repeating old Events.
    */
   private static final Duration RECENT = Duration.ofMinutes(10);
 
@@ -53,8 +54,8 @@ final class TopicChangeNotifier {
   }
 
   /**
-   * Reports created input topics that no stage writes to, because a misspelled input looks like one
-   * that is not in use yet.
+   * Reports each input topic that the operator created and that no stage writes to. Its name may be
+   * misspelled, and the stage would then wait for records without any error.
    */
   void topicsCreated(Collection<PipelinePollConfig> pipelines, Set<String> created) {
     for (var pipeline : pipelines) {

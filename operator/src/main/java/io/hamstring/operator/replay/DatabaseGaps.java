@@ -11,13 +11,17 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How far a stage's database is behind its committed offsets, as reported by the workers. The
- * operator has no access to the database. An outdated report is harmless: the stage skips the
- * records that the database already has, and blocks again if more are missing.
+ * How far a stage's database is behind the stage's committed offsets. The data comes from the
+ * workers' reports, because the operator has no access to the database. An outdated report is
+ * harmless: the stage skips the records that the database already has, and blocks again if more are
+ * missing.
  */
 record DatabaseGaps(Map<Partition, DeliveryReport.Checked> checks) {
 
-  /** Uses only the database checks that began at or after this time. */
+  /**
+   * Collects the database checks from {@code reports}, ignoring those that began before {@code
+   * time}.
+   */
   static DatabaseGaps since(Instant time, List<WorkerReport> reports) {
     var checks = new HashMap<Partition, DeliveryReport.Checked>();
     reports.stream()

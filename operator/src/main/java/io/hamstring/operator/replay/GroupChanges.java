@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rejects an edit that changes a stage's consumer group or Kafka address, unless the stage would
- * resume where it stopped, with its state, or the user confirms the change. Only such an edit
- * queries Kafka. Used by one thread at a time.
+ * Validates edits that change a stage's consumer group or Kafka address. An edit is rejected unless
+ * the stage would resume at the same position and with its state, or the user confirms the change
+ * with an annotation. Used by one thread at a time.
  *
- * <p>Kafka is queried during the reconciliation, because the edit must not be applied before the
- * result is known.
+ * <p>Only these edits cause requests to Kafka. The requests block the reconciliation, because the
+ * edit must not be applied before the result is known.
  */
 public final class GroupChanges {
 
@@ -173,7 +173,10 @@ public final class GroupChanges {
     return pipeline.kafka().offsetReset().name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether the latest spec was rejected. No Kubernetes watch event signals when that changes. */
+  /**
+   * Whether the last check rejected a change of group or address. The caller must check again
+   * later, because no Kubernetes watch event signals that the offsets in Kafka have changed.
+   */
   public boolean hasRefused() {
     return verdicts.values().stream().anyMatch(verdict -> verdict.refusal().isPresent());
   }
@@ -223,7 +226,11 @@ public final class GroupChanges {
     }
   }
 
-  /** Offsets differ between clusters, so this only checks that they exist. */
+  /**
+   * Returns an input partition in which the new cluster lacks a committed offset, or the input
+   * topics if it has none at all. The values are not compared, because offsets differ between
+   * clusters.
+   */
   private static Optional<String> missingOffset(
       Set<Partition> found, KnownStageState known, PipelineStage stage) {
     if (found.stream().noneMatch(partition -> stage.inputTopics().contains(partition.topic()))) {

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Describes where a replay starts a stage in partitions without a committed offset, and how many
- * records it reads there. The stage may have processed all of them before its offsets were lost.
+ * Handles the partitions in which a replayed stage has no committed offset. It describes where the
+ * stage starts in them, and counts the records that it will read there. The stage may already have
+ * processed all of these records before its offsets were lost.
  *
  * @param committed the group's offsets
  */
@@ -22,8 +23,8 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
   private static final int MAX_NAMED = 3;
 
   /**
-   * Returns the replay with its record count extended to the log end in the partitions that have no
-   * offset.
+   * Returns the replay with a higher record count. For each partition without a committed offset,
+   * the records up to the log end are added.
    */
   Replay counted(Replay replay, StageGroup group) {
     var starts = startsOf(replay);

@@ -17,8 +17,9 @@ import java.util.Map;
 record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) {
 
   /**
-   * Returns the offsets to commit. Every offset of the stage is tagged with the request's ID, and
-   * offsets that already have the ID are omitted.
+   * Returns the offsets to commit. The replay's ID is added to the metadata of every offset of the
+   * stage, including offsets that do not move. A partition is omitted if its committed metadata
+   * already contains the ID, so a repeated commit changes nothing.
    *
    * @param replays all replays of the pipeline, the oldest first
    */
@@ -44,8 +45,9 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
   }
 
   /**
-   * Workers of earlier releases drop the request history from their commits, so it is supplemented
-   * from the status.
+   * Returns the request history to store with the offsets, with this replay as its latest entry.
+   * The stage's completed {@code replays} from the status are added too, because workers of earlier
+   * releases drop the history when they commit.
    */
   private RequestHistory historyWith(List<Replay> replays) {
     var history = RequestHistory.in(committed.values());
@@ -71,7 +73,8 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
       case KEEP_STATE -> ReplayMetadata.decided(stored, id, StateDecision.KEEP, move.to());
       case DISCARD_STATE -> ReplayMetadata.decided(stored, id, StateDecision.DISCARD, move.to());
       case FROM_DATABASE -> {
-        // It is unknown which records of the dead-letter topic the database has.
+        // Use 0 for the dead-letter topic, because it is unknown which of its records the database
+        // contains.
         long delivered = stage.inputTopics().contains(move.partition().topic()) ? move.to() : 0;
         yield ReplayMetadata.unmoved(ReplayMetadata.resumed(stored, delivered), id);
       }

@@ -104,7 +104,10 @@ record OffsetPlanner(
         .orElse(0L);
   }
 
-  /** A rewind never moves a stage forward, because that would skip unprocessed records. */
+  /**
+   * Moves each partition back to its {@code target} offset. A partition whose position is before
+   * the target is not moved, because that would skip unprocessed records.
+   */
   private Stream<Replay.Move> rewind(
       Map<Partition, StageGroup.Log> logs, ToLongFunction<Partition> target) {
     return logs.keySet().stream()
@@ -141,8 +144,8 @@ record OffsetPlanner(
   }
 
   /**
-   * If the position is that of a blocking record, the committed offset stays unchanged, which
-   * preserves the state.
+   * Plans the move to an explicitly requested offset. If the record at {@code position} currently
+   * blocks the partition, the committed offset stays unchanged, which preserves the state.
    */
   private Replay.Move moveTo(
       Map<Partition, StageGroup.Log> logs,
@@ -176,7 +179,11 @@ record OffsetPlanner(
             });
   }
 
-  /** Transaction markers may lie between the committed offset and the next record. */
+  /**
+   * Plans the move past the record at {@code position}, which must be the stage's next record. The
+   * committed offset can be lower than the record's offset, because transaction markers may lie in
+   * between.
+   */
   private Replay.Move skip(
       Map<Partition, StageGroup.Log> logs,
       ReplayRequest.Position position,
@@ -208,8 +215,9 @@ record OffsetPlanner(
   }
 
   /**
-   * Kafka expires the offsets of a topic that a group no longer reads, so the replays in the status
-   * are the fallback.
+   * The offset of the first unprocessed dead letter in the partition. Kafka expires a group's
+   * offsets for a topic that the group no longer reads. In that case, the offset comes from the
+   * earlier replays in {@code history}.
    */
   private long nextDeadLetter(Partition partition, StageGroup.Log log, List<Replay> history) {
     long earlierEnd =

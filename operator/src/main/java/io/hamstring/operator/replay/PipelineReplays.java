@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The replays of one pipeline. Deployments and Kafka are changed only for replay phases that are
- * already stored in the status. One thread at a time calls {@link #advance}; any thread may call
- * the other methods.
+ * The replays of one pipeline. Each phase of a replay is stored in the status before the operator
+ * changes Deployments or Kafka for it. One thread at a time calls {@link #advance}; any thread may
+ * call the other methods.
  *
- * <p>A request's ID is committed with the offsets, so each step can be repeated after a crash, and
- * a request does not run again if the status is lost.
+ * <p>A request's ID is committed with the offsets. As a result, each step can be repeated after a
+ * crash, and a request does not run again if the status is lost.
  */
 public final class PipelineReplays {
 
@@ -80,8 +80,8 @@ public final class PipelineReplays {
   }
 
   /**
-   * Whether the spec has a request for this stage that has not finished, including one that has not
-   * started.
+   * Whether the spec contains an unfinished replay request for this stage. A request that has not
+   * started counts, but a dry run does not.
    */
   public boolean hasOpenRequest(Pipeline pipeline, String stage) {
     var ended = stored.stream().filter(replay -> replay.phase().isFinal()).toList();
@@ -199,8 +199,9 @@ public final class PipelineReplays {
   }
 
   /**
-   * Whether the status contains these replays. Only phases and extents are compared, because the
-   * CRD of an earlier release drops some fields, and no step depends on the fingerprint.
+   * Whether these replays have been written to the status. Only their phases and extents are
+   * compared. The CRD of an earlier release drops some other fields, such as the fingerprint, on
+   * which no step depends.
    */
   private boolean isStored(List<Replay> replays) {
     var written = stored;

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The progress or the result of a request. It is stored in the status before the operator acts on
- * it.
+ * The progress or the result of a request in {@code spec.replays}. It is stored in the status
+ * before the operator acts on it.
  *
  * @param fingerprint a hash of the request's content; empty if an earlier release has stored the
  *     replay
  * @param since when the phase began
- * @param isIdReused whether the replay completed, and is marked as failed only because its ID was
- *     reused
+ * @param isIdReused whether the replay completed, and is marked as failed only because the spec now
+ *     uses its ID for a different request
  */
 public record Replay(
     String stage,
@@ -105,7 +105,7 @@ public record Replay(
         new Extent(0, List.of(), List.of()));
   }
 
-  /** Whether the request has this stage and this ID. */
+  /** Whether {@code request} has the same stage and ID as this replay. */
   boolean isOf(ReplayRequest request) {
     return stage.equals(request.stage()) && id.equals(request.id());
   }

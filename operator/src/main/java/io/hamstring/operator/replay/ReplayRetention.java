@@ -9,7 +9,7 @@ import java.util.List;
 final class ReplayRetention {
 
   /**
-   * The number of finished requests that stay in the status after they are removed from the spec.
+   * How many finished replays stay in the status after their requests are removed from the spec.
    */
   private static final int HISTORY = 10;
 
@@ -18,7 +18,11 @@ final class ReplayRetention {
 
   private ReplayRetention() {}
 
-  /** Drops old replays, and the details of the oldest ones that no later step needs. */
+  /**
+   * Limits the size of the replay list. Old replays that are no longer in the spec are dropped. If
+   * the rest is still too large, the oldest replays lose their lists of partitions and dead
+   * letters, unless a later step needs them.
+   */
   static List<Replay> trimmed(List<Replay> replays, List<ReplayRequest> requests) {
     var needed = new ArrayList<>(lastDeadLetters(replays));
     needed.addAll(inProgress(replays));
@@ -41,7 +45,10 @@ final class ReplayRetention {
     return List.copyOf(kept);
   }
 
-  /** Lets a replay begin only if the status can hold its moves until it has finished. */
+  /**
+   * Throws a {@link ReplayException} if the status has no room for the offset changes of {@code
+   * planned}. They must stay in the status until the replay has finished.
+   */
   static void requireRoomFor(Replay planned, List<Replay> replays) {
     int room = MAX_DETAIL_BYTES - bytesOf(lastDeadLetters(replays)) - bytesOf(List.of(planned));
     if (room < 0) {

@@ -30,8 +30,8 @@ record ReplayStep(
     Instant now) {
 
   /**
-   * How long to wait for the worker pods to terminate. A pod on a lost node never does, so its
-   * worker is then fenced like the others.
+   * How long to wait for the worker pods to terminate. A pod on a lost node never terminates, so
+   * after this time the replay continues and fences all workers.
    */
   private static final Duration MAX_STOP_TIME = Duration.ofSeconds(90);
 
@@ -43,9 +43,9 @@ record ReplayStep(
           + " operator/docs/dead-letters.md#republish-dead-letters-for-a-stateful-stage";
 
   /**
-   * The replay after its next step.
+   * Performs the replay's next step, and returns the updated replay.
    *
-   * @param request null if the spec no longer asks for it
+   * @param request the replay's entry in the spec; null if the entry was removed or changed
    */
   Replay after(Replay replay, ReplayRequest request) {
     try {
@@ -83,7 +83,10 @@ record ReplayStep(
         : replay.in(Replay.Phase.FAILED, reason + advice, now);
   }
 
-  /** Checks the request first, so that no worker is stopped for a request that cannot run. */
+  /**
+   * Validates and plans the request while the workers are still running, so that no worker is
+   * stopped for a request that cannot run.
+   */
   private Replay check(Replay replay, ReplayRequest request) {
     if (request.action() == ReplayRequest.Action.DEAD_LETTERS && workers.hasState()) {
       return refused(replay, request, HAS_STATE, "");
@@ -129,8 +132,9 @@ record ReplayStep(
   }
 
   /**
-   * Describes which dead letters remain. The request ID is committed before the workers start, so
-   * it does not prove that they finished.
+   * Describes how many dead letters remain after a request that has run before. Finding the
+   * request's ID in Kafka does not prove that all were processed, because the ID is committed
+   * before the workers start.
    */
   private String remainingDeadLetters(Replay replay, OffsetPlanner planner) {
     if (replay.action() != ReplayRequest.Action.DEAD_LETTERS) {
@@ -148,7 +152,8 @@ record ReplayStep(
   }
 
   /**
-   * Ignores older database checks, because a database restore may have finished just before the
+   * Returns how far the database is behind, according to the workers' checks since the request was
+   * made. Older checks are ignored, because a database restore may have finished just before the
    * request or after its dry run.
    */
   private DatabaseGaps gapsFor(Replay replay) {
@@ -157,8 +162,8 @@ record ReplayStep(
   }
 
   /**
-   * A request that unblocks a partition never waits for the rollout, because the rollout may depend
-   * on it.
+   * Whether the request must wait until the stage's rollout has finished. A request that unblocks a
+   * partition never waits, because the rollout may be waiting for that partition.
    */
   private boolean needsFinishedRollout(ReplayRequest request) {
     return !request.isDryRun()

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last ten requests of a consumer group, the oldest first. It is stored with the offsets, so it
- * outlives the resource.
+ * The last ten replay requests that ran for a consumer group, the oldest first. The history is
+ * stored in the offset metadata, so it survives the deletion of the pipeline resource.
  */
 record RequestHistory(List<Entry> entries) {
 
@@ -26,8 +26,8 @@ record RequestHistory(List<Entry> entries) {
   record Entry(String idHash, String fingerprint) {}
 
   /**
-   * Reads the history from the offset metadata. It includes the latest request ID, which is all
-   * that earlier releases store.
+   * Reads the history from the offset metadata. Earlier releases store only the ID of the latest
+   * request, so that ID is added too.
    */
   static RequestHistory in(Collection<StageGroup.Offset> offsets) {
     var history = new RequestHistory(List.of());
@@ -48,8 +48,9 @@ record RequestHistory(List<Entry> entries) {
   }
 
   /**
-   * The fingerprint of the request that ran with this ID: empty if none did, and an empty string if
-   * its content is unknown.
+   * Looks up the fingerprint of the request that ran with this ID. Returns an empty {@code
+   * Optional} if no such request ran, and an empty string if one ran but its fingerprint is
+   * unknown.
    */
   Optional<String> fingerprintOf(String id) {
     return find(hashOf(id)).map(Entry::fingerprint);

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 /**
  * A snapshot of a stage's workers.
  *
- * @param isScaledToZero whether the Deployment has no replicas, and no pod but terminating ones
- * @param hasPods whether any pod is left
+ * @param isScaledToZero whether the Deployment has zero replicas, and all remaining pods are
+ *     terminating
+ * @param hasPods whether any pod is still running or pending
  * @param reports the workers' latest reports
  */
 public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerReport> reports) {

@@ -15,8 +15,8 @@ import java.util.Map;
 record WaitingPartitions(Map<Partition, Long> atRecord, Map<Partition, Long> forDecision) {
 
   /**
-   * Reconstructs the blocked partitions from the moves that were planned when the request was
-   * checked, because stopped workers no longer report them.
+   * Reconstructs which partitions were blocked when the request was validated, using the replay's
+   * planned moves. The workers cannot report this any more, because they have been stopped.
    */
   static WaitingPartitions asChecked(Replay replay, ReplayRequest request) {
     var unmoved = new HashMap<Partition, Long>();

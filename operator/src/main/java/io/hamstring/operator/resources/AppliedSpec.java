@@ -59,8 +59,9 @@ public record AppliedSpec(String uid, long generation, String spec) {
   }
 
   /**
-   * Whether the pipeline has not been edited since this spec was applied. The resource's spec may
-   * still differ, because the API server adds the defaults of a new CRD.
+   * Whether the pipeline has not been edited since this spec was applied. The method compares
+   * generations and not contents, because the API server adds the defaults of a new CRD to an
+   * unedited spec.
    */
   public boolean isCurrentIn(HamstringPipeline resource) {
     return Objects.equals(uid, resource.getMetadata().getUid())
@@ -79,8 +80,8 @@ public record AppliedSpec(String uid, long generation, String spec) {
   }
 
   /**
-   * Reads only the applied spec from {@code status.memory}, so that an unknown symptom from a later
-   * release cannot make it unreadable.
+   * Reads the applied spec from {@code status.memory}. The other fields are not deserialized, so an
+   * unknown symptom that a later release stored there cannot cause a failure.
    */
   public static Optional<AppliedSpec> appliedIn(HamstringPipelineStatus status) {
     if (status == null || status.memory == null) {
@@ -99,7 +100,11 @@ public record AppliedSpec(String uid, long generation, String spec) {
         .filter(applied -> Objects.equals(applied.uid, resource.getMetadata().getUid()));
   }
 
-  /** Earlier releases store no spec, but their status shows whether the current one runs. */
+  /**
+   * Whether the workers run the spec that {@code resource} contains now. This is inferred from the
+   * status, for pipelines last reconciled by an earlier release, which did not store the applied
+   * spec.
+   */
   private static boolean isCurrentSpecRunning(HamstringPipeline resource) {
     var status = resource.getStatus();
     return status != null
@@ -112,8 +117,10 @@ public record AppliedSpec(String uid, long generation, String spec) {
   }
 
   /**
-   * Returns the pipeline with the spec whose exclusive names it owns or is about to claim; empty if
-   * its claim was refused.
+   * Returns the pipeline with the spec that determines which consumer groups and intermediate
+   * topics it owns. That is the last applied spec or, if none is stored, the resource's own spec.
+   * The result is empty if the resource's own spec was refused because another pipeline uses these
+   * names, or if the stored spec is unreadable.
    */
   public static Optional<HamstringPipeline> withEffectiveSpec(HamstringPipeline resource) {
     var applied = stored(resource);

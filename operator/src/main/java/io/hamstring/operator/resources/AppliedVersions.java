@@ -8,20 +8,27 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The version last applied to each Deployment of a pipeline. The applied hash cannot reveal a
- * {@code kubectl rollout undo}, because that command also restores the old annotations.
+ * Remembers the version that the operator last applied to each Deployment of a pipeline, in order
+ * to detect a {@code kubectl rollout undo}. The hash annotation on the Deployment cannot reveal an
+ * undo, because that command also restores the old annotations.
  */
 final class AppliedVersions {
 
   private final Map<String, String> byDeployment = new ConcurrentHashMap<>();
 
-  /** Ignores objects other than Deployments. */
+  /** Records the version of an applied Deployment. Other objects are ignored. */
   void remember(HasMetadata applied) {
     versionOf(applied)
         .ifPresent(version -> byDeployment.put(applied.getMetadata().getName(), version));
   }
 
-  /** Describes the external version change that a write has reverted, if any. */
+  /**
+   * Describes a version change that someone else made to a Deployment, if the operator's write has
+   * just reverted one.
+   *
+   * @param overwritten the object before the write
+   * @param written the object after the write
+   */
   Optional<String> revertedChange(HasMetadata overwritten, HasMetadata written) {
     var name = written.getMetadata().getName();
     return versionOf(written)

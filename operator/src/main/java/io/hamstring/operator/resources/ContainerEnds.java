@@ -47,8 +47,9 @@ final class ContainerEnds {
   }
 
   /**
-   * Picks the later termination. If both belong to the same crash, a container that ran out of
-   * memory is the likely cause. Otherwise the worker is picked, because its log shows the cause.
+   * Picks the container termination to report, which is normally the later one. If both belong to
+   * the same crash, a container that ran out of memory is preferred as the likely cause. If neither
+   * did, the worker is preferred, because its log shows the cause.
    */
   private static ContainerEnd moreRelevant(ContainerEnd one, ContainerEnd other) {
     Comparator<ContainerEnd> order =
@@ -64,7 +65,8 @@ final class ContainerEnds {
   }
 
   /**
-   * Users can rename the sidecar, so it is identified by the environment variable with its port.
+   * Whether the container is the stage's sidecar. Users can rename the sidecar, so it is identified
+   * by the environment variable with its port.
    */
   static boolean isSidecar(Pod pod, String container) {
     return Stream.ofNullable(pod.getSpec())
@@ -83,7 +85,11 @@ final class ContainerEnds {
         .findFirst();
   }
 
-  /** The kubelet counts a restart only when the next container starts. */
+  /**
+   * Reads the container's last termination. If the container is not running, the count is the
+   * restart count plus one, because the kubelet counts a restart only when the next container
+   * starts.
+   */
   private static ContainerEnd endOf(ContainerStatus container) {
     int restarts = Objects.requireNonNullElse(container.getRestartCount(), 0);
     boolean isRunning = container.getState() != null && container.getState().getRunning() != null;
@@ -120,8 +126,9 @@ final class ContainerEnds {
   }
 
   /**
-   * The kubelet's reason for ending the pod. Empty if a worker was evicted for exceeding a storage
-   * limit and shut down in time, because only an Event states that reason.
+   * The kubelet's reason for terminating the pod. The text is empty if the pod was evicted for
+   * exceeding a storage limit and its worker shut down in time. In that case, only an Event states
+   * the reason.
    */
   private static String kubeletReason(Pod pod) {
     var status = pod.getStatus();

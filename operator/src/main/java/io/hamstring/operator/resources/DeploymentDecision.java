@@ -9,8 +9,9 @@ import java.util.Optional;
 /**
  * The fields of a Deployment that the operator can change without touching its pod template.
  *
- * @param mayRunOldTemplate whether the Deployment is scaled to these replicas even if the planned
- *     template is rejected
+ * @param isHalted whether the operator pauses the Deployment's rollout
+ * @param mayRunOldTemplate whether the Deployment is scaled to {@code replicas} even if the planned
+ *     pod template is rejected
  */
 public record DeploymentDecision(
     String name, Replicas replicas, boolean isHalted, boolean mayRunOldTemplate) {
@@ -29,10 +30,11 @@ public record DeploymentDecision(
   }
 
   /**
-   * Returns a JSON merge patch; empty if the Deployment requires none.
+   * Returns the JSON merge patch that applies this decision to {@code live}; empty if nothing has
+   * to change.
    *
-   * @param isApplied whether the Deployment has the planned template. If not, it stays paused,
-   *     because resuming it would roll out the halted template
+   * @param isApplied whether the Deployment has the planned pod template. If not, a paused
+   *     Deployment stays paused, because resuming it would continue the rollout that was halted.
    */
   Optional<String> patchFor(Deployment live, boolean isApplied) {
     var patch = JsonNodeFactory.instance.objectNode();

@@ -163,8 +163,8 @@ public final class StageDeployment {
   }
 
   /**
-   * Describes what the rollout changes. Note that {@code kubectl rollout restart} changes the pod
-   * template, but not the template hash.
+   * Describes what the rollout changes. The fallback text is "the pod template", for example after
+   * {@code kubectl rollout restart}, which changes the pod template but not its hash.
    */
   private String change(Optional<PodTemplateSpec> proven) {
     return proven

@@ -8,7 +8,10 @@ import java.util.function.LongSupplier;
 /** Distinguishes a watch that fails from one that the client is renewing. Thread-safe. */
 final class WatchGaps {
 
-  /** The client renews each watch every few minutes, which takes a second or two. */
+  /**
+   * How long a watch can be closed before it counts as failed. The client renews each watch every
+   * few minutes, which takes a second or two.
+   */
   private static final Duration LONGEST_RENEWAL = Duration.ofSeconds(5);
 
   private final LongSupplier nanoTime;

@@ -15,9 +15,10 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that the operator has acquired a Lease but has not renewed it in time. The leader
- * election of fabric8 7.9.0 checks its deadline only between requests. So a leader that is cut off
- * would stay active for minutes, and write its outdated view when its network returns.
+ * Detects that the operator has acquired the leader election Lease but has not renewed it in time.
+ * The leader election of fabric8 7.9.0 checks its deadline only between requests. Without this
+ * class, a leader that is cut off from the API server would stay active for minutes, and write
+ * outdated data when the network recovers.
  */
 public final class LeaseWatchdog implements Interceptor, AutoCloseable {
 
@@ -51,8 +52,8 @@ public final class LeaseWatchdog implements Interceptor, AutoCloseable {
   }
 
   /**
-   * Records when a Lease write was first sent. Other candidates measure the expiry from the renewal
-   * time in the request, which a retry of the request does not change.
+   * Records when a Lease write was first sent. A retry keeps the time of the first attempt, because
+   * it carries the same renewal time, from which the other candidates compute the expiry.
    */
   @Override
   public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {

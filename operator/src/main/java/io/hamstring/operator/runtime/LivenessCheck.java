@@ -16,7 +16,10 @@ public final class LivenessCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(LivenessCheck.class);
 
-  /** The monitored threads make no blocking remote calls, so their tasks take milliseconds. */
+  /**
+   * How long a task can run before its thread counts as blocked. The monitored threads make no
+   * blocking remote calls, so their tasks normally take milliseconds.
+   */
   private static final Duration MAX_TASK_TIME = Duration.ofMinutes(1);
 
   private final Supplier<Stream<InformerHealthIndicator>> informers;

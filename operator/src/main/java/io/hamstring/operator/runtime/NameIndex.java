@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Maps an {@link ExclusiveResources exclusive name}, with or without its Kafka address, to the
- * pipelines that own, request or previously owned it, so that callers check only these candidates.
- * Thread-safe.
+ * Finds the pipelines that may use a consumer group or another {@link ExclusiveResources exclusive
+ * name}, so that callers do not have to check all pipelines. A name is indexed with and without its
+ * Kafka address, for each pipeline that owns, requests or previously owned it. Thread-safe.
  *
  * <p>A name stays in the index until its pipeline is deleted, because a worker of an earlier spec
  * can restart.

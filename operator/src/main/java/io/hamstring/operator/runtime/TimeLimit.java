@@ -7,7 +7,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Limits the wait for a call that ignores interrupts, such as a read from a socket. */
+/** Applies a timeout to a call that ignores interrupts, such as a read from a socket. */
 public final class TimeLimit {
 
   private TimeLimit() {}

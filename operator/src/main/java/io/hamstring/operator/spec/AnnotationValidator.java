@@ -18,8 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds unknown {@code hamstring.io/} annotations and malformed values. Entries that outlive their
- * subject, such as a trusted version or a dropped stage, are checked only for their format.
+ * Finds unknown {@code hamstring.io/} annotations and malformed values. Some entries can refer to
+ * something that no longer exists, such as a trusted version or a removed stage. Only the format of
+ * those entries is checked.
  *
  * @param pipeline empty if the spec is invalid, in which case names are not looked up
  */
@@ -52,7 +53,8 @@ record AnnotationValidator(PipelineAnnotations annotations, Optional<Pipeline> p
               value -> value.matches("(?i)true|false"),
               "is '%s', not 'true'",
               "use true or false");
-      // Nothing else reports a misspelled stage, and the user would assume that it has restarted.
+      // Check that the stage exists. Nothing else reports a misspelled name, so the user would
+      // assume that the stage has restarted.
       case RESTART ->
           check(
               path,

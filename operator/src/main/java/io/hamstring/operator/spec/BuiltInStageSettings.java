@@ -51,8 +51,8 @@ final class BuiltInStageSettings {
   }
 
   /**
-   * Invalid sidecar settings are only warnings, because the pipeline can still be running, either
-   * with its previous workers or with an image of another release.
+   * Validates the stage's sidecar settings. Problems are only warnings, because the pipeline can
+   * still be running, either with its previous workers or with an image of another release.
    */
   private static List<SpecProblem> sidecarWarnings(PipelineStage stage) {
     var settings = stage.settings().stage();
@@ -72,8 +72,9 @@ final class BuiltInStageSettings {
   }
 
   /**
-   * A custom image may be based on another release with different settings, so its canary trial
-   * checks them instead.
+   * Whether the stage runs built-in code in the operator's default worker image. A custom image may
+   * be based on another release with different settings, so those settings are left to the canary
+   * trial.
    */
   private static boolean runsBuiltInCode(PipelineStage stage) {
     var settings = stage.settings().stage();

@@ -7,12 +7,16 @@ import io.hamstring.api.v1alpha1.HamstringPipelineCrd;
 import java.util.List;
 
 /**
- * Replaces the deprecated fields of a spec with their successors, and warns about each. The API
- * server fills in defaults, so a deprecated field wins over a successor that holds its default.
+ * Replaces the deprecated fields of a spec with their successors, and warns about each. If a
+ * successor holds its default value, the deprecated field takes precedence, because the API server
+ * may have filled in that default.
  */
 record DeprecatedSpecFields(ObjectNode spec, ProblemCollector problems) {
 
-  /** Resources that were stored under earlier CRDs still hold these defaults. */
+  /**
+   * The {@code fencing} defaults of earlier CRDs. Resources that were stored under those CRDs still
+   * contain these values.
+   */
   private static final JsonNode FORMER_FENCING_DEFAULTS =
       JsonNodeFactory.instance.objectNode().put("unresponsiveAfter", "10s").put("lostNodes", false);
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 public record DropRecordsEntry(String stage, String text) {
 
   /**
-   * Deployment annotation that stores the entry that an edit has already used, or that predates the
-   * stage.
+   * The Deployment annotation that stores an entry that must not take effect again. Either an edit
+   * has already used the entry, or the entry existed before the stage was created.
    */
   public static final String USED = "hamstring.io/drop-records-used";
 

@@ -30,7 +30,8 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
   private static final int MAX_PORT = 65_535;
 
   /**
-   * The capturing group is the port. Java's HTTP client rejects other characters in a host name.
+   * A valid registry URL, with the port as the capturing group. The host name is limited to the
+   * characters that Java's HTTP client accepts.
    */
   private static final Pattern URL =
       Pattern.compile(

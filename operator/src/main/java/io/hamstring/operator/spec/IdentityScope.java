@@ -18,8 +18,8 @@ public record IdentityScope(List<String> namespaces, List<String> bootstrapServe
     bootstrapServers = List.copyOf(bootstrapServers);
     for (var server : bootstrapServers) {
       int colon = server.lastIndexOf(':');
-      // A short name resolves to a Service in the pipeline's namespace, which the namespace's owner
-      // can redirect.
+      // Reject short host names. They resolve to a Service in the pipeline's namespace, which the
+      // namespace's owner can redirect.
       if (colon < 1 || HostNames.isShort(server.substring(0, colon))) {
         throw new IllegalArgumentException(
             "'"

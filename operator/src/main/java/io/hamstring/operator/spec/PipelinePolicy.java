@@ -99,7 +99,8 @@ public record PipelinePolicy(
   }
 
   /**
-   * Whether the operator is allowed to send the credentials that the pipeline names to its brokers.
+   * Whether the operator is allowed to use the credentials in the pipeline's spec with the
+   * pipeline's brokers.
    */
   public boolean allowsKafkaAccess(Pipeline pipeline) {
     return allowsAwsIdentity(pipeline) && allowsTokenFile(pipeline);
@@ -120,7 +121,12 @@ public record PipelinePolicy(
     return bindings.isEmpty() || bindings.stream().anyMatch(binding -> binding.allows(pipeline));
   }
 
-  /** A warning for each token file in {@link #ALLOWED_URLS_PROPERTY} that has no binding. */
+  /**
+   * Returns a warning for each token file in {@code allowedUrls} that is not restricted to specific
+   * namespaces and brokers.
+   *
+   * @param allowedUrls the value of {@link #ALLOWED_URLS_PROPERTY}
+   */
   public List<String> warnings(String allowedUrls) {
     return Stream.of(allowedUrls.split(","))
         .map(String::strip)
@@ -136,8 +142,9 @@ public record PipelinePolicy(
   }
 
   /**
-   * The bindings of a token URL. An exact match suffices, because Kafka compares allowed URLs as
-   * text and so rejects other spellings of a bound path.
+   * The {@link TokenFileBinding}s of the token file at {@code url}. An exact match suffices,
+   * because Kafka compares the allowed URLs as text and therefore rejects other spellings of the
+   * same path.
    */
   private List<TokenFileBinding> bindingsOf(String url) {
     return tokenFiles.stream().filter(binding -> url.equals("file://" + binding.path())).toList();

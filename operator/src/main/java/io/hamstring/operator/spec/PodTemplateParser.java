@@ -39,7 +39,10 @@ final class PodTemplateParser {
           .annotationIntrospector(new WithoutCatchAll())
           .build();
 
-  /** The fabric8 types accept unknown fields, so a misspelled one would be ignored. */
+  /**
+   * Disables the catch-all setter of the fabric8 types, which would silently accept a misspelled
+   * field.
+   */
   private static final class WithoutCatchAll extends JacksonAnnotationIntrospector {
 
     private static final long serialVersionUID = 1L;

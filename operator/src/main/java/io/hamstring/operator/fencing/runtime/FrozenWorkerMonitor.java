@@ -51,8 +51,8 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
   private static final int MAX_WITNESSES = 3;
 
   /**
-   * How long a request for a report may take. It exceeds the check interval, because even a late
-   * answer of the suspected worker counts.
+   * The timeout for fetching a worker's report. It exceeds the check interval, because even a late
+   * response from the suspected worker can clear the suspicion.
    */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -154,7 +154,7 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException(pod + " has no address")));
   }
 
-  /** The checks of one suspected worker, which follow each other until the suspicion ends. */
+  /** Checks one suspected worker repeatedly, one check at a time, until the suspicion ends. */
   private final class Checks {
 
     private final StageKey stage;

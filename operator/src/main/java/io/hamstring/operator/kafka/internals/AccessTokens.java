@@ -18,13 +18,15 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Retrieves a client's OAuth tokens without blocking other clients. Kafka holds a JVM-wide lock
- * while a new client logs in, and while a closing client waits for a token refresh. The first token
- * is therefore fetched before the login, and each refresh can be interrupted.
+ * Retrieves a Kafka client's OAuth tokens without blocking other clients.
+ *
+ * <p>Kafka holds a JVM-wide lock while a new client logs in, so this class fetches the first token
+ * before the login. Kafka holds the same lock while a closing client waits for a token refresh, so
+ * each refresh can be interrupted.
  */
 public final class AccessTokens implements JwtRetriever {
 
-  /** The longest wait for a token, including retries. */
+  /** The timeout for fetching a token, including retries. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final String FIRST_TOKEN = "hamstring.first.token";
@@ -35,9 +37,12 @@ public final class AccessTokens implements JwtRetriever {
   private Password firstToken;
 
   /**
-   * Fetches a token, and returns the settings with which a client uses it.
+   * Fetches the first token. Returns additional client settings that install this class as the
+   * token retriever and pass the token to it.
    *
-   * @throws JwtRetrieverException if there is no token in time
+   * @param settings the settings of the Kafka client
+   * @param login the client's JAAS configuration
+   * @throws JwtRetrieverException if the request for the token fails or times out
    */
   static Map<String, Object> settingsWithFirstToken(
       Map<String, ?> settings, List<AppConfigurationEntry> login) {

@@ -32,7 +32,10 @@ import org.apache.kafka.common.utils.internals.LogContext;
  */
 public final class AdminClientFactory {
 
-  /** The admin client gives each request a timeout of its own, so this one never applies. */
+  /**
+   * The network client's default request timeout. It never applies, because the admin client sets a
+   * timeout on each request.
+   */
   private static final int DEFAULT_REQUEST_TIMEOUT_MS = (int) Duration.ofHours(1).toMillis();
 
   private final AdminClientConfig config;
@@ -41,8 +44,8 @@ public final class AdminClientFactory {
   private final LogContext logContext;
 
   /**
-   * Creates a factory whose clients refuse any response for which {@code acceptsSize} rejects the
-   * size in bytes.
+   * Creates a factory for clients with these {@code settings}. The clients refuse a response if
+   * {@code acceptsSize} returns false for its size in bytes.
    */
   public AdminClientFactory(
       Map<String, Object> settings, HostLookup resolver, IntPredicate acceptsSize) {
@@ -53,9 +56,9 @@ public final class AdminClientFactory {
   }
 
   /**
-   * Creates a client. With OAuth, it first gets a token.
+   * Creates an admin client. With OAuth, this method first fetches a token.
    *
-   * @throws KafkaException if the settings are refused, or there is no token
+   * @throws KafkaException if Kafka rejects the settings, or no token can be fetched
    */
   public Admin create(BrokerRouting routing) {
     ChannelBuilder channels = null;

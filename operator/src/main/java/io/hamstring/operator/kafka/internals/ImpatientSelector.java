@@ -19,9 +19,10 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
- * Aborts a TCP connection attempt after the {@link ConnectTimeouts}. Kafka's own connection
- * timeouts would also limit the TLS handshake and authentication, which may take much longer. This
- * selector also applies the {@link BrokerRouting}.
+ * A selector that aborts a TCP connection attempt after a short timeout, as defined by {@link
+ * ConnectTimeouts}. Kafka's own connection timeouts cannot be used, because they also limit the TLS
+ * handshake and authentication, which may take much longer. This selector also applies the {@link
+ * BrokerRouting}.
  */
 final class ImpatientSelector extends Selector {
   private final Map<String, Long> deadlines = new HashMap<>();
@@ -35,7 +36,10 @@ final class ImpatientSelector extends Selector {
   /** The new connections that are not ready for requests yet. */
   private final Set<String> opening = new HashSet<>();
 
-  /** When each new connection became ready, until its first response. */
+  /**
+   * The time in milliseconds at which each new connection became ready. An entry is removed when
+   * the first response arrives.
+   */
   private final Map<String, Long> readyAt = new HashMap<>();
 
   private final BrokerRouting routing;
@@ -108,7 +112,8 @@ final class ImpatientSelector extends Selector {
   }
 
   /**
-   * The client asks for the API versions at once, so the first response shows the broker's speed.
+   * Records when new connections become ready. The client then immediately requests the API
+   * versions, so the time until the first response shows the broker's speed.
    */
   private void noteReadyConnections() {
     opening.removeIf(id -> channel(id) == null);

@@ -52,7 +52,10 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class KafkaStageGroup implements StageGroup {
 
-  /** Each attempt excludes the stale brokers that responded to earlier attempts. */
+  /**
+   * The maximum number of attempts per read. Each attempt excludes the stale brokers that responded
+   * to earlier attempts.
+   */
   private static final int MAX_READ_ATTEMPTS = 3;
 
   private final StaleBrokerGuard staleGuard = new StaleBrokerGuard();
@@ -164,8 +167,9 @@ public final class KafkaStageGroup implements StageGroup {
   }
 
   /**
-   * Compares two reads, because the admin client omits a partition with a pending offset as if it
-   * had none.
+   * Reads the offsets with and without {@code requireStable}, and compares the results. With that
+   * option, the admin client omits a partition whose offset is pending, as if the partition had no
+   * offset.
    */
   @Override
   public Map<Partition, Offset> stableOffsets() {
@@ -279,7 +283,10 @@ public final class KafkaStageGroup implements StageGroup {
         admin.alterConsumerGroupOffsets(stage.group(), request).all());
   }
 
-  /** Repeats a request until only current brokers have responded. */
+  /**
+   * Sends a read request and waits for the result. The request is repeated if a stale broker, which
+   * is cut off from the controller, may have answered it.
+   */
   private <T> T read(String what, Supplier<Future<T>> request) {
     var verdict = Verdict.STALE;
     for (int attempt = 0; attempt < MAX_READ_ATTEMPTS && verdict == Verdict.STALE; attempt++) {
@@ -298,8 +305,9 @@ public final class KafkaStageGroup implements StageGroup {
   }
 
   /**
-   * Waits for the response, and returns whether a stale broker could have made it wrong. That
-   * includes a missing topic, which may be newer than a stale broker's metadata.
+   * Waits for the response, and returns whether it must be checked for a stale broker. That applies
+   * to every successful response. It also applies to a missing-topic error, because the topic may
+   * be newer than a stale broker's metadata.
    */
   private static boolean mayBeStale(Future<?> response) {
     try {
@@ -317,7 +325,10 @@ public final class KafkaStageGroup implements StageGroup {
     return ReplayException.temporary("the operator was stopped");
   }
 
-  /** Each call is bounded by the admin client's own timeout. */
+  /**
+   * Waits for the result, and converts a failure into a {@link ReplayException}. The admin client's
+   * own timeout limits the waiting time.
+   */
   private static <T> T await(String what, Future<T> answer) {
     try {
       return answer.get();
