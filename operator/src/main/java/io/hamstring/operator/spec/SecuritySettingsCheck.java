@@ -7,12 +7,13 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * Warns about a security setting that does not reach each client that needs it: a worker's consumer
- * and producer, and the operator's client.
+ * Warns about a security setting that is missing for one of the clients that need it. These clients
+ * are the workers' consumer, the workers' producer and the operator's own client.
  *
  * @param consumer the valid settings of {@code spec.kafka.consumerConfig}
  * @param producer the valid settings of {@code spec.kafka.producerConfig}
- * @param known the definitions of either client, which have the same security settings
+ * @param known Kafka's {@code ConfigDef} of the consumer or the producer; both define the same
+ *     security settings
  */
 record SecuritySettingsCheck(
     KafkaSpec kafka,
@@ -30,7 +31,10 @@ record SecuritySettingsCheck(
    */
   private static final Pattern TIMING = Pattern.compile("sasl\\.login\\.(refresh\\..*|.*\\.ms)");
 
-  /** The operator loads no class and reads no file that a pipeline names. */
+  /**
+   * Matches the SASL settings that name a class or a file. They do not apply to the operator's
+   * client, because the operator never loads a class or reads a file that these settings name.
+   */
   private static final Pattern LOGIN_SOURCE = Pattern.compile("sasl\\..*\\.(class|file)");
 
   void run() {
@@ -81,7 +85,8 @@ record SecuritySettingsCheck(
       // Kafka ignores the case of this value.
       return !value.equalsIgnoreCase("PLAINTEXT");
     }
-    // Parsing the name of a class would load it.
+    // Do not compare a class setting with its default, because parsing the value would load the
+    // class.
     return key.type == ConfigDef.Type.CLASS
         || !Objects.equals(ConfigDef.parseType(name, value, key.type), key.defaultValue);
   }

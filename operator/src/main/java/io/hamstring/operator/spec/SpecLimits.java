@@ -18,9 +18,10 @@ final class SpecLimits {
   static final int MAX_LEVELS = 900;
 
   /**
-   * The workers' YAML configuration indents each value by its nesting level. Many deep values would
-   * fill the operator's memory with spaces, long before the API server refuses a ConfigMap of more
-   * than 1 MiB.
+   * The limit for the sum of the nesting levels of all values in a spec. The workers' YAML
+   * configuration indents each value by its nesting level. Many deep values would therefore fill
+   * the operator's memory with spaces, long before the API server refuses a ConfigMap of more than
+   * 1 MiB.
    */
   private static final long MAX_SUM_OF_LEVELS = 4_000_000;
 

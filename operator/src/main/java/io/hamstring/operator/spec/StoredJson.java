@@ -15,9 +15,9 @@ import java.util.Arrays;
 public final class StoredJson {
 
   /**
-   * The number of nesting levels that are kept. The API server stores up to 10,000, which overflow
-   * the stack when they are copied, compared or written. This value exceeds the limit for a spec,
-   * so a truncated spec is still invalid.
+   * The number of nesting levels that are kept. The API server stores up to 10,000 levels, and
+   * copying, comparing or writing such an object would overflow the stack. This value exceeds
+   * {@link SpecLimits#MAX_LEVELS}, so a truncated spec is still invalid.
    */
   private static final int KEPT_LEVELS = SpecLimits.MAX_LEVELS + 50;
 

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> config) {
 
   /**
-   * The topics that the operator can create, sorted by name. The topic of a lookup table is among
-   * them only if a stage writes it, so that a misspelled name cannot result in an empty table.
+   * The topics that the operator can create, sorted by name. A lookup table's topic is included
+   * only if a stage writes to it. Otherwise, a misspelled name would create an empty table.
    *
    * @param auditTopic null if the pipeline has none
    */
@@ -78,7 +78,10 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
     return isBetweenStages ? Growth.UNLESS_READ_WITH_STATE : Growth.FORBIDDEN;
   }
 
-  /** Monitoring topics have one partition, as in HAMSTRING, because there are many of them. */
+  /**
+   * The partition count for a new topic. Monitoring topics get one partition, as in the HAMSTRING
+   * project, because there are many of them.
+   */
   private int partitions(String topic) {
     return MonitoringTopics.tableOf(topic).isPresent() ? 1 : spec.partitions;
   }

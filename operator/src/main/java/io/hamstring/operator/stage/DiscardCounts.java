@@ -18,8 +18,9 @@ public record DiscardCounts(SortedMap<String, Long> discards, Instant discardedA
 
   /**
    * The minimum time between updates of the stored counts, because each update rewrites the
-   * ConfigMap. As a result, discards up to this long before a canary failure also excuse that
-   * failure.
+   * ConfigMap. The counts can therefore be this much out of date. A record that a proven worker
+   * discarded up to this long before a canary failed then also keeps that failure from counting
+   * against the canary.
    */
   private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(30);
 

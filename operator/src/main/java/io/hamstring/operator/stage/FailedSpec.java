@@ -5,15 +5,16 @@ import io.hamstring.operator.telemetry.LiveStage;
 import java.util.Optional;
 
 /**
- * A spec that has failed on valid records. An upgrade, a restart or a Secret change gives it a new
- * version, but only an edit makes it a different spec.
+ * A spec whose canary has failed on valid records. An upgrade, a restart or a Secret change gives
+ * the spec a new version, but only an edit makes it a different spec.
  *
- * <p>After a Secret change, the old values may be revoked at any time, and this spec cannot be
- * trusted to take over. So the operator first rolls out a <em>renewal</em>: the proven pod template
- * with the new values. Once that is proven, the spec is retried alongside it.
+ * <p>After a Secret change, the old values may be revoked at any time, so the workers need the new
+ * values. The failed spec cannot be trusted to replace those workers. The operator therefore first
+ * rolls out a <em>renewal</em>, which is the proven pod template with the new Secret values. Once
+ * the renewal is proven, the failed spec is retried alongside it.
  *
  * @param version the latest version of the spec
- * @param isSpecUnchanged as in the {@linkplain RolloutHistory.Trial trial} that failed
+ * @param isSpecUnchanged copied from the {@linkplain RolloutHistory.Trial trial} that failed
  * @param renewal the version of the latest renewal; null if the proven version needs none
  * @param isRenewing whether the renewal is rolled out instead of the spec
  */
@@ -29,8 +30,9 @@ public record FailedSpec(
   }
 
   /**
-   * The spec that has just failed, if any. If its Secret values differ from those of the proven
-   * workers, the spec may not be the cause, so only a final failure counts.
+   * The spec whose trial has just failed on valid records, if any. One confirmed failure is
+   * normally enough. If the Secret values have changed since the proven workers started, they may
+   * be the cause, so only a final failure counts.
    */
   private static Optional<FailedSpec> newlyFailed(RolloutHistory history) {
     return Optional.ofNullable(history.trial())
@@ -58,8 +60,8 @@ public record FailedSpec(
     if (required.isEmpty() || request.annotations().trusts(request.version())) {
       return with(request.version(), null, false);
     }
-    // The restart annotation skips a failed renewal, because the new Secret values may work only
-    // with the latest spec.
+    // Skip a failed renewal if the spec gets a new version, as it does from the restart annotation.
+    // The new Secret values may work only with the latest spec.
     var isSkipped =
         required.get().equals(renewal)
             && (!isRenewing
@@ -80,8 +82,10 @@ public record FailedSpec(
   }
 
   /**
-   * The version of the renewal, if the proven version's Secrets have changed and that version is
-   * still compatible with the stage's wiring and state.
+   * The version of the renewal that must be rolled out first; empty if there is none. A renewal is
+   * required if the proven version's Secret values have changed. It is possible only if that
+   * version still has the spec's brokers, consumer group and topics, and can read the stage's
+   * state.
    */
   private Optional<String> requiredRenewal(PlanningContext context) {
     var history = context.history();

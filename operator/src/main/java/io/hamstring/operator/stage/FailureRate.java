@@ -7,12 +7,15 @@ import io.hamstring.contract.report.Tolerance.Unknown;
 import io.hamstring.operator.telemetry.LiveStage;
 
 /**
- * Measures how often a stage normally discards a record, which becomes the failure tolerance of an
- * ordinary trial.
+ * Measures how often a stage normally dead-letters or skips a record. A canary trial tolerates
+ * failures at this rate.
  */
 final class FailureRate {
 
-  /** The fewest records per failure that are stored, which caps the rate at one percent. */
+  /**
+   * The minimum for the stored number of records per failure, which caps the failure rate at one
+   * percent.
+   */
   private static final long MIN_RECORDS_PER_FAILURE = 100;
 
   private static final long MAX_RECORDS_PER_FAILURE = 100_000_000;
@@ -20,17 +23,18 @@ final class FailureRate {
   private static final double STEP = Math.sqrt(10);
 
   /**
-   * How many consecutive good records show that the stage has no bad records. If a rate is known,
-   * this number is multiplied by its records per failure.
+   * How many consecutive good records are required to conclude that the stage has no bad records.
+   * If a failure rate is already known, this number is multiplied by the rate's records per
+   * failure.
    */
   private static final long EVIDENCE_FOR_NONE = 100;
 
   private FailureRate() {}
 
   /**
-   * The number of records per discard, rounded down to half a decade: 10, 32, 100, 316 and so on. A
-   * known rate is kept until the counts differ from it by clearly more than random variation,
-   * because each change rewrites the ConfigMap.
+   * Computes the failure rate as the number of records per discard, rounded down to 10, 32, 100,
+   * 316 and so on. The {@code known} rate is kept until the counts differ from it by clearly more
+   * than random variation, because each change rewrites the ConfigMap.
    */
   static Tolerance of(Tolerance known, long records, long discards) {
     if (known instanceof Measured rate) {

@@ -117,8 +117,8 @@ final class HistoryUpdate {
   }
 
   /**
-   * Since when the proven version has had a failing pod and no ready one; null if it is not broken.
-   * A pod that only waits for a node or an image says nothing about its version.
+   * The time since which the proven version has had a failing pod and no ready pod; null if that is
+   * not the case. A pod that is only waiting for a node or an image does not count as failing.
    */
   private static Instant brokenSince(PlanningContext context) {
     var live = context.live();
@@ -137,8 +137,9 @@ final class HistoryUpdate {
   }
 
   /**
-   * Whether the pod only waits, for example for a node or an image. The wait for a node has a time
-   * limit: a node pool may be gone permanently, and then only another version helps.
+   * Whether the pod is only waiting, for example for a node or an image. A pod without a node
+   * counts as waiting only until the start timeout. Its node pool may be gone permanently, and then
+   * only another version helps.
    */
   private static boolean isOnlyWaiting(StartProblem problem, PlanningContext context) {
     return problem.kind() == StartProblem.Kind.NO_NODE
@@ -180,9 +181,9 @@ final class HistoryUpdate {
   }
 
   /**
-   * The failure that the wanted version shows now, if the Deployment has that version. Once one of
-   * the version's pods has been ready, a lost node or a Kafka outage does not count against the
-   * version.
+   * The current failure of the wanted version; empty if there is none, or if the Deployment has
+   * another version. Once one of the version's pods has been ready, a lost node or a Kafka outage
+   * does not count as a failure.
    */
   private static Optional<Failure> currentFailure(PlanningContext context) {
     var version = context.wanted();

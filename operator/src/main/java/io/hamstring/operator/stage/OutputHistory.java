@@ -1,9 +1,10 @@
 package io.hamstring.operator.stage;
 
 /**
- * What is known about the output of a stage's proven version; null if nothing is. A version that
- * drops every record still becomes proven, because the filtering may be intended, but it gets one
- * warning if the previous version produced output.
+ * Whether a stage's proven version produces output. A null value means that this is unknown.
+ *
+ * <p>A version that drops every record still becomes proven, because the filtering may be intended.
+ * If the previous version produced output, the operator emits one warning.
  */
 public enum OutputHistory {
   /** The version produces output for at least one in ten input records. */

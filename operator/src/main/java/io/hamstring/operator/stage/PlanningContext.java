@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The inputs to a stage's plan, and the predicates that the planner evaluates on them.
+ * The inputs for planning one stage, and the predicates that the planner evaluates on them.
  *
  * @param replicas the planned number of pods
- * @param hasTurn whether the stage has a rollout slot, which lets a rollout start without a spec
- *     edit
+ * @param hasTurn whether the stage holds one of the operator's limited rollout slots. A rollout
+ *     that no spec edit has started usually waits for a slot.
  */
 record PlanningContext(
     StageRequest request,
@@ -31,8 +31,9 @@ record PlanningContext(
   }
 
   /**
-   * The version of the spec, or the {@linkplain FailedSpec renewal} that precedes it. If the spec
-   * cannot be built, it is the version that was applied last.
+   * The version that the stage should run. This is the spec's version, or a {@linkplain FailedSpec
+   * renewal} that must be rolled out first. If no pod template can be built from the spec, it is
+   * the version that was applied last.
    */
   String wanted() {
     if (request.source().hasTemplate()) {
@@ -64,8 +65,8 @@ record PlanningContext(
   }
 
   /**
-   * Whether the rollout of the wanted version may start now. The rollout waits for a slot only if
-   * it replaces working pods and was not started by a spec edit.
+   * Whether the rollout of the wanted version may start now. A rollout that a spec edit has started
+   * needs no rollout slot, and neither does one that replaces no working pods.
    */
   boolean mayStart() {
     if (live.version().equals(wanted())) {
@@ -105,7 +106,10 @@ record PlanningContext(
         && live.podsOf(history.previous()).findAny().isPresent();
   }
 
-  /** Whether the wanted version, or an earlier one of its spec, has failed on valid records. */
+  /**
+   * Whether the wanted version belongs to a spec that has failed on valid records, under this
+   * version or an earlier one.
+   */
   boolean hasSpecFailed() {
     return history.isOfFailedSpec(wanted());
   }
@@ -144,8 +148,9 @@ record PlanningContext(
   }
 
   /**
-   * Whether the user has returned to the previous proven version, and that version fails on
-   * records. A crash before any worker has run is a start failure.
+   * Whether the user has reverted to the previously proven version, and that version now fails on
+   * records. A crash before any of its workers has run does not count, because that is a start
+   * failure.
    */
   boolean isFailedRevert() {
     return wanted().equals(history.previous())
@@ -208,8 +213,8 @@ record PlanningContext(
   }
 
   /**
-   * Whether a rollback is in progress while pods of another version may still be committing, so
-   * that they must keep running until the proven version replaces them.
+   * Whether a rollback is in progress and pods of the failed version may still be committing. These
+   * pods must keep running until pods of the proven version replace them.
    */
   boolean rollsBackBesideWorkers() {
     return history.state() == VersionState.ROLLED_BACK
@@ -229,8 +234,8 @@ record PlanningContext(
   }
 
   /**
-   * Whether this rollout has switched to stopping an old worker first, and any annotation that
-   * requested the switch is still set.
+   * Whether this rollout has switched to stopping an old worker before starting a new one. If the
+   * {@code stop-first} annotation caused the switch, the annotation must still be set.
    */
   boolean hasMadeRoom() {
     var room = history.room();

@@ -12,14 +12,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Tracks the records on which a version failed its canary trial, judges each failure by what the
- * proven workers do next, and decides when the failure is final. Failures that overlap count once,
- * because one fault in a dependency can cause all of them.
+ * Tracks the records on which a version failed its canary trial. Each failure gets a {@link
+ * Verdict}, based on whether the proven workers then process the same records. After two confirmed
+ * failures, the failure is final if a rollback is possible. Failures that overlap in time count
+ * once, because one fault in a dependency can cause all of them.
  *
- * @param offsets the highest failed offset per partition; workers keep reporting their last failure
+ * @param offsets the highest failed offset per partition. It identifies repeated reports, because
+ *     workers keep reporting their last failure.
  * @param pending the records of the failure that has no verdict yet
- * @param provenFailingSince null unless a proven worker is failing, or was seen failing during the
- *     pending failure
+ * @param provenFailingSince since when a proven worker has been failing; null if none is failing,
+ *     and none was seen failing during the pending failure
  * @param verdict the verdict on the latest failure; {@code PENDING} before the first failure
  * @param isFinal whether the operator has stopped retrying the version
  * @param isInherited whether the same spec failed in an earlier rollout
@@ -40,7 +42,10 @@ public record RecordFailures(
 
   private static final int MAX_CONFIRMED = 2;
 
-  /** Replaces missing values, such as the verdict that 0.5.0 does not store. */
+  /**
+   * Fills in values that are missing from the stored JSON. For example, release 0.5.0 stores no
+   * verdict.
+   */
   public RecordFailures {
     offsets =
         Collections.unmodifiableSortedMap(new TreeMap<>(offsets == null ? Map.of() : offsets));
@@ -61,7 +66,7 @@ public record RecordFailures(
     return isInherited || !offsets.isEmpty();
   }
 
-  /** Adds what the workers report now. Idempotent. */
+  /** Returns these failures updated with the workers' latest reports. Idempotent. */
   RecordFailures update(PlanningContext context) {
     if (isFinal || context.history().state() == VersionState.QUEUED) {
       return this;
@@ -73,8 +78,8 @@ public record RecordFailures(
       return reported;
     }
     var current = proven.discardsByProcess();
-    // Keep the stored counts while a canary has not responded. It may already have failed, and
-    // discards after that failure must remain visible.
+    // Keep the stored discard counts while a canary has not responded. The canary may already have
+    // failed, and any later discards by the proven workers must still show up as an increase.
     var keepsCounts =
         counts.areObserved()
             && reported.pending.isEmpty()
@@ -123,7 +128,8 @@ public record RecordFailures(
 
   private Verdict verdictOf(WorkerEvidence proven, Map<String, Long> discards) {
     if (counts.areExceededBy(discards)) {
-      // Without an earlier observation, the discards may be months old.
+      // The discards excuse the failure only if there are earlier counts to compare with.
+      // Otherwise, they may be months old.
       return counts.areObserved() ? Verdict.EXCUSED : Verdict.INCONCLUSIVE;
     }
     var isCommitted = pending.stream().allMatch(proven::hasCommitted);

@@ -22,7 +22,8 @@ final class ReplicaPlanner {
       return stop(request, live);
     }
     if (request.source() == StageRequest.Source.REMOVED) {
-      // Nothing else starts a removed stage's workers, so its records would never be processed.
+      // Keep at least one worker. Nothing else starts a removed stage's workers, so its remaining
+      // records would never be processed.
       return new Replicas(Math.max(1, setByOthers), live.replicas() == 0, OptionalInt.empty());
     }
     return new Replicas(

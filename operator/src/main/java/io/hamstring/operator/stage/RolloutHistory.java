@@ -138,9 +138,10 @@ public record RolloutHistory(
   }
 
   /**
-   * A rollout that stops an old worker first to make room for this version.
+   * Records that the rollout of {@code version} stops an old worker first, to free cluster capacity
+   * for a new pod.
    *
-   * @param isRequested whether the {@code stop-first} annotation requested it
+   * @param isRequested whether the {@code stop-first} annotation requested this
    */
   public record Room(String version, boolean isRequested, Instant since) {}
 
@@ -236,9 +237,9 @@ public record RolloutHistory(
   }
 
   /**
-   * The history with this version as the proven one. Only three facts about the formerly proven
-   * version are kept: its hash, whether it produced output, and its failure rate, until new records
-   * change that rate.
+   * Returns the history with {@code version} as the proven version. Three facts about the formerly
+   * proven version are kept: its hash, whether it produced output, and its failure rate. The rate
+   * applies until new records change it.
    */
   RolloutHistory withProofOf(String version) {
     var others = withoutFailureOf(version).failures;

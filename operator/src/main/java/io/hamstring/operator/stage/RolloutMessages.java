@@ -8,7 +8,8 @@ import io.hamstring.operator.telemetry.StartProblem;
 import java.util.Optional;
 
 /**
- * Explains a rollout: the failure, the change, what happens to the records, and finally the action.
+ * Builds the status messages of a rollout. A failure message states the failure, what the rollout
+ * changed, what happens to the records, and finally the recommended action.
  */
 final class RolloutMessages {
 
@@ -39,7 +40,8 @@ final class RolloutMessages {
 
   static String failed(PlanningContext context, Failure failure) {
     var retrial = new TrialProgress(context).runningRetrial().map(RolloutMessages::retrial);
-    // Without enough old workers, records may be waiting, so the message still needs a remedy.
+    // During a retrial, only advise waiting if there are enough old workers. Otherwise, records may
+    // be piling up, so the message needs a remedy.
     if (retrial.isPresent() && !lacksOldWorkers(context)) {
       return "%s. The rollout changed %s. %s; wait for the result"
           .formatted(failure.reason(), failure.change(), retrial.get());
@@ -109,7 +111,10 @@ final class RolloutMessages {
         .formatted(fix(context), failure.version());
   }
 
-  /** The action that fits the origin of the change and the state of the stage. */
+  /**
+   * The recommended action. It depends on whether an edit, an upgrade or a Secret caused the
+   * rollout, and on whether the new version has written state.
+   */
   private static String fix(PlanningContext context) {
     var trial = context.history().trial();
     if (trial == null) {
@@ -128,9 +133,9 @@ final class RolloutMessages {
   }
 
   /**
-   * Compares the version's failures with the previous version's failure rate, if the stage is
-   * blocked on a record and bad records are normal for it. A bad record that arrives early in a
-   * trial can fail a good version.
+   * Returns a sentence that compares the new version's failures with the previous version's failure
+   * rate. It applies only if the stage is blocked on a record and normally has some bad records.
+   * The comparison helps the user, because a bad record early in a trial can fail a good version.
    */
   private static Optional<String> comparison(PlanningContext context, Failure failure) {
     var live = context.live();

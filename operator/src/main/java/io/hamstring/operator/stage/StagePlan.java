@@ -31,8 +31,9 @@ public record StagePlan(
     StageRollout progress) {
 
   /**
-   * The version of the spec, or the {@linkplain FailedSpec renewal} that precedes it. While this
-   * version is queued or rolled back, the Deployment has a different one.
+   * The version that the stage should run: the spec's version, or a {@linkplain FailedSpec renewal}
+   * that must be rolled out first. While this version is queued or rolled back, the Deployment has
+   * a different one.
    */
   public String wantedVersion() {
     return history.trial() == null ? version : history.trial().version();
@@ -43,7 +44,10 @@ public record StagePlan(
     return phase == StagePhase.ROLLOUT_HALTED;
   }
 
-  /** Whether the stage sleeps, or has only one version, which has been ready and has not failed. */
+  /**
+   * Whether the rollout state allows scaling the stage to zero. That is the case if the stage
+   * already sleeps, or if it runs a single version that has been ready and has not failed.
+   */
   public boolean allowsSleep() {
     return switch (phase) {
       case SLEEPING -> true;
@@ -69,7 +73,10 @@ public record StagePlan(
         StageRollout.NONE);
   }
 
-  /** Why a rewind or a replay of dead letters has to wait; empty if it need not. */
+  /**
+   * Returns the reason why a rewind or a replay of dead letters must wait for the rollout; empty if
+   * it can proceed.
+   */
   public Optional<String> unfinishedRollout() {
     return switch (rollout) {
       case QUEUED, ROLLING_OUT, ROLLOUT_HALTED -> Optional.of("the rollout is in progress");
@@ -78,7 +85,12 @@ public record StagePlan(
     };
   }
 
-  /** The warning that is due if this plan replaces the stored history; empty if none is. */
+  /**
+   * Returns the warning that the proven version produces no output, if this plan is the first to
+   * detect that.
+   *
+   * @param stored the history that this plan replaces
+   */
   public Optional<String> warningAfter(RolloutHistory stored) {
     return history.outputs() == OutputHistory.MISSING && stored.outputs() != OutputHistory.MISSING
         ? Optional.of(RolloutMessages.withoutOutput(history.proven()))

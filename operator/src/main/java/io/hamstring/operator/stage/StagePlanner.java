@@ -81,17 +81,18 @@ public final class StagePlanner {
   }
 
   /**
-   * The old pod template must not run if its wiring differs, because its workers would read or
-   * write topics that the spec no longer uses. Nor must it run during an open replay, which waits
-   * for the spec to be applied, because the workers must not advance before the replay.
+   * Whether the Deployment may run its existing pod template if the new one is rejected. It must
+   * not if the brokers, group or topics have changed, because the workers would use those of the
+   * old spec. It also must not while a replay is unfinished. The replay waits for the spec to be
+   * applied, and the workers must not advance before it runs.
    */
   private boolean mayRunOldTemplate() {
     return context.keepsWiring() && !request.hasOpenReplay();
   }
 
   /**
-   * Why the rollout has failed; empty if it has not. A rollout can also get stuck although its
-   * version has started or is proven.
+   * Why the rollout has failed; empty if it has not. A rollout also fails if a new pod does not
+   * start in time, even if its version has already run or is proven.
    */
   private Optional<Failure> failure() {
     if (history.state() == VersionState.FAILED || history.state() == VersionState.ROLLED_BACK) {
@@ -161,8 +162,8 @@ public final class StagePlanner {
   }
 
   /**
-   * Why the rollout is halted; empty if it is not. While Kafka is unreachable, an existing halt
-   * stays, because nothing can show that it is over.
+   * Why the rollout is halted; empty if it is not. A halted rollout stays halted while Kafka is
+   * unreachable, because the new workers cannot be checked then.
    */
   private Optional<String> haltReason() {
     if (!isReplacingPods() || live.podsOf(live.version()).findAny().isEmpty()) {
@@ -216,8 +217,9 @@ public final class StagePlanner {
   }
 
   /**
-   * Whether the stage stops its pods during a rollback to its predecessor. The failed pods would
-   * take partitions and cluster capacity from the predecessor.
+   * Whether a renamed stage stops its pods while it is rolled back to the Deployment with its
+   * former name (the predecessor). Otherwise, the failed pods would take partitions and cluster
+   * capacity from the predecessor.
    */
   private boolean isStoppedForPredecessor() {
     return rollsBackToPredecessor()
@@ -227,8 +229,9 @@ public final class StagePlanner {
   }
 
   /**
-   * The number of pods for the predecessor of a renamed stage. It has its own Deployment, so the
-   * operator has to scale it down during the rollout.
+   * The replica count for the Deployment with a renamed stage's former name (the predecessor).
+   * Kubernetes does not replace pods across Deployments, so the operator scales the predecessor
+   * down during the rollout.
    */
   private int predecessorReplicas() {
     int wanted = context.replicas();

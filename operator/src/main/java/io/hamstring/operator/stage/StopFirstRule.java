@@ -14,8 +14,9 @@ final class StopFirstRule {
     NONE,
     ONE,
     /**
-     * All old pods may stop. If there are more replicas than the cluster has capacity for, a limit
-     * of one would let Kubernetes stop only a pod that never ran.
+     * All old pods may stop. This is needed if the stage has more replicas than fit into the
+     * cluster. With a limit of one, Kubernetes would stop only a pending pod, which frees no
+     * capacity.
      */
     ALL
   }
@@ -55,7 +56,8 @@ final class StopFirstRule {
         ready == 0 && (context.history().trial() == null || context.isProvenBroken());
     var hasFailedOtherwise =
         context.failure().filter(failure -> failure.kind() != Failure.Kind.NO_ROOM).isPresent();
-    // Kubernetes stops the pods that are not ready first.
+    // With several replicas, a single ready pod survives, because Kubernetes stops the unready pods
+    // first.
     var keepsOneReady = ready > 1 || ready == 1 && context.replicas() > 1;
     var problem = hasNothingToLose ? context.startProblem() : context.overdueProblem();
     return live.version().equals(context.wanted())
@@ -65,8 +67,9 @@ final class StopFirstRule {
   }
 
   /**
-   * Whether a pod may stop to make room for the proven version during a rollback. The rollback does
-   * not wait for workers that have committed nothing recently.
+   * Whether a pod of the failed version may stop to free capacity for the proven version during a
+   * rollback. If the failed version's workers have committed nothing recently, this is allowed
+   * immediately. Otherwise, it is allowed after the start timeout.
    */
   private static boolean mayStopForRollback(PlanningContext context) {
     var isIdle = areOthersIdle(context, context.history().proven());

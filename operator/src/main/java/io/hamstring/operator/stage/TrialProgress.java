@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 record TrialProgress(PlanningContext context) {
 
   /**
-   * Shorter than a canary's backoff after a failure. A commit within this time therefore belongs to
-   * the current attempt, and a failure within this time has not been followed by a retrial.
+   * How long a canary's commit or failure counts as recent. This is shorter than the canary's
+   * backoff after a failure. A recent commit therefore belongs to the current attempt, and a recent
+   * failure means that no retrial has started yet.
    */
   private static final Duration RECENT = Duration.ofSeconds(30);
 
@@ -52,7 +53,8 @@ record TrialProgress(PlanningContext context) {
         || context.isFailureFinal()) {
       return Optional.empty();
     }
-    // A canary without other workers keeps its partitions while it fails.
+    // A failing canary without other workers keeps its partitions and can still commit, so recent
+    // commits do not indicate a retrial.
     if (terms().isAlone() && new WorkerEvidence(context.live(), context.wanted()).isFailing()) {
       return Optional.empty();
     }

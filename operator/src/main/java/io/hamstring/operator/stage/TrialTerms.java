@@ -54,8 +54,9 @@ record TrialTerms(PlanningContext context, Trial trial) {
   }
 
   /**
-   * The verdict on the latest failure. After a confirmed failure, the verdict no longer becomes
-   * {@code UNAVAILABLE} for lack of proven workers.
+   * The verdict on the canary's latest failure. It is {@code UNAVAILABLE} if no proven worker can
+   * process the failed record for comparison, unless the spec already has a confirmed failure. It
+   * is also {@code UNAVAILABLE} if {@link #unblocksProvenCode} applies.
    */
   Verdict verdict() {
     var hasFailedOnValidRecords = trial.recordFailures().confirmed() > 0 || context.hasSpecFailed();
@@ -81,8 +82,10 @@ record TrialTerms(PlanningContext context, Trial trial) {
     if (trial.baseline().tolerance() instanceof Tolerance.Measured recent) {
       return recent;
     }
-    // If no other version can take over, a single bad record must not fail the trial when a
-    // rollback is impossible, which would stop the stage, or when bad records may be normal.
+    // A canary without other workers is given a default tolerance in two cases, so that a single
+    // bad record does not fail its trial. Either a rollback is impossible, so a failure would stop
+    // the stage. Or the failure rate is unknown and the proven version can discard records, so bad
+    // records may be normal.
     var remembered = context.history().tolerance();
     var mayHaveBadRecords =
         remembered instanceof Tolerance.Unknown
@@ -104,9 +107,9 @@ record TrialTerms(PlanningContext context, Trial trial) {
   }
 
   /**
-   * Whether the version changes only {@code onPoison} while the proven version is blocked on a
-   * record. A blocked version can show neither its failure rate nor whether a later record is
-   * valid.
+   * Whether the new version changes only {@code onPoison} while the proven version is blocked on a
+   * record. The proven version is then no basis for comparison, because it has no measurable
+   * failure rate and never reaches later records.
    */
   private boolean unblocksProvenCode() {
     return isOnPoisonOnly() && !trial.baseline().blocked().isEmpty();

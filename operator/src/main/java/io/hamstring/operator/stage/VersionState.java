@@ -4,7 +4,10 @@ package io.hamstring.operator.stage;
  * The rollout state of the version in the spec. {@link VersionTransitions} defines the transitions.
  */
 public enum VersionState {
-  /** No worker of the stage has ever been ready, so there is nothing to protect. */
+  /**
+   * No worker of the stage has ever been ready, so there is no working version that a canary trial
+   * would protect.
+   */
   FIRST,
   PROVEN,
   /** The version waits for its rollout, so the Deployment does not have it yet. */

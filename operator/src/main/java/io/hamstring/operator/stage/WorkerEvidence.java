@@ -34,8 +34,9 @@ record WorkerEvidence(LiveStage live, String version) {
   private static final int MAX_DETAIL = 200;
 
   /**
-   * How long a worker of an earlier release must be ready to prove its version: {@code
-   * AFTER_OUTPUT} if it has produced output, and {@code WITHOUT_OUTPUT} otherwise.
+   * How long a worker that reports no trial result, as in earlier releases, must be ready to prove
+   * its version. {@code AFTER_OUTPUT} applies if the worker has produced output, and {@code
+   * WITHOUT_OUTPUT} otherwise.
    */
   private static final Duration AFTER_OUTPUT = Duration.ofSeconds(10);
 
@@ -57,8 +58,9 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * Whether this report proves the version. Workers of earlier releases do not report a trial, so
-   * the operator applies the rule to their counters.
+   * Whether this report shows that the version has passed its trial. Workers of earlier releases
+   * report no trial result, so the operator decides from their counters and from how long they have
+   * been ready.
    */
   private static boolean proves(StagePod pod, WorkerReport report, Instant now) {
     var trial = report.diagnostics().trial();
@@ -168,7 +170,10 @@ record WorkerEvidence(LiveStage live, String version) {
             .allMatch(pod -> pod.poll().filter(StagePod.Poll::hasAnswered).isPresent());
   }
 
-  /** Whether a report comes from an earlier poll, so that it can lack the latest discards. */
+  /**
+   * Whether a worker missed the last poll, so that its report comes from an earlier poll and may
+   * lack the latest discards.
+   */
   boolean hasOutdatedReport() {
     return live.podsOf(version)
         .flatMap(pod -> pod.poll().stream())
@@ -219,10 +224,12 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * Adds the blocked records, failure rate and batch time of this version to the baseline of a
-   * trial. Earlier blocked records stay, because an old worker no longer reports a partition that a
-   * new one has taken. A worker that has started with different Secret values is on trial itself,
-   * so its blocked records do not count.
+   * Adds this version's blocked records, failure rate and batch time to the baseline against which
+   * the {@code onTrial} version is compared.
+   *
+   * <p>The blocked records in {@code before} are kept, because an old worker stops reporting a
+   * partition once a new worker takes it over. A worker that has started with different Secret
+   * values is on trial itself, so its blocked records do not count.
    */
   Baseline extend(Baseline before, String onTrial) {
     var blocked = new TreeSet<>(before.blocked());
@@ -258,9 +265,10 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * Moves the blocked record of a partition forward to where an earlier trial has reached its
-   * failure limit. That happens in a series of bad records if the limit was raised too little. The
-   * proven version's workers may be gone by then, so they cannot report the new offset.
+   * Advances a partition's entry in {@code blocked} to the record at which an earlier canary
+   * reached its failure limit. This happens in a series of bad records if an edit raised the limit
+   * too little. The proven version's workers may be gone by then, so they cannot report the new
+   * offset.
    */
   private static void moveBlock(Set<String> blocked, PartitionReport limited) {
     var id = RolloutState.recordId(limited).orElseThrow();
@@ -312,8 +320,9 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * Why a ready worker must not replace an old one. Workers that run a trial signal this through
-   * their readiness, so this applies only to workers of a release without trials.
+   * The reason to halt the rollout although a new worker is ready; empty if there is none. This
+   * applies only to workers of a release without canary trials. Later workers halt a rollout by not
+   * becoming ready.
    */
   Optional<String> haltReason() {
     return live.podsOf(version)

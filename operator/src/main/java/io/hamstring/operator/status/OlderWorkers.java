@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 record OlderWorkers(String operatorRelease) {
 
-  /** The release of all workers that do not report their release. */
+  /** The release that is assumed for a worker that does not report one. */
   private static final String UNREPORTED = "0.1.0-SNAPSHOT";
 
   private static final Pattern RELEASE =

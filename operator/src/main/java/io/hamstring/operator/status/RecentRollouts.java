@@ -19,14 +19,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What the conditions remember about the latest rollouts of a pipeline. It is immutable, only
- * affects messages and the start of alerts, and does not survive a restart of the operator.
+ * The recent rollouts of a pipeline, which help to explain its conditions. This data only affects
+ * messages and when alerts start. It is immutable, and is lost when the operator restarts.
  *
  * @param generation the generation of the latest reconciliation
  * @param versions the version of each stage in that reconciliation
- * @param edits per stage, its latest edit while that is recent
- * @param suspects per stage, the recent edit that would explain invalid records. It does not change
- *     while the stage has them
+ * @param edits the latest edit of each stage that was edited recently
+ * @param suspects per stage, the recent edit that is the likely cause if the stage rejects records.
+ *     The entry does not change while the stage is rejecting records.
  * @param canaries per pod, when it was last seen on trial
  */
 public record RecentRollouts(
@@ -42,8 +42,8 @@ public record RecentRollouts(
   private static final Duration SUSPECTED_FOR = Duration.ofMinutes(10);
 
   /**
-   * How long a canary that has passed its trial gets to dead-letter or skip the bad records that it
-   * was not allowed to discard during the trial.
+   * The time that a canary gets after passing its trial to dead-letter or skip bad records. It was
+   * not allowed to discard these records during the trial.
    */
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(20);
 
@@ -108,7 +108,10 @@ public record RecentRollouts(
         : known != null && known.version().equals(plan.wantedVersion());
   }
 
-  /** The stage's own edit, or else the latest one of a stage that writes its input. */
+  /**
+   * The recent edit that would explain invalid records in {@code stage}. This is the stage's own
+   * edit or, if it has none, the latest edit of a stage directly upstream.
+   */
   private static Optional<Edit> suspectFor(
       PipelineStage stage, List<PipelineStage> stages, Map<String, Edit> recent) {
     if (recent.isEmpty() || recent.containsKey(stage.name())) {

@@ -74,7 +74,10 @@ public enum RolloutSummary {
     return unproven.stream().allMatch(VersionState.QUEUED.id()::equals) ? QUEUED : ROLLING_OUT;
   }
 
-  /** A removed stage has no version while it drains. */
+  /**
+   * The version states of the stages. A removed stage is omitted, because it has no version while
+   * it drains.
+   */
   private static List<String> versionStates(HamstringPipelineStatus status) {
     return Stream.ofNullable(status == null ? null : status.stages)
         .flatMap(List::stream)

@@ -35,8 +35,9 @@ public record SecretGracePeriod(long generation, Instant endsAt, boolean isActiv
   }
 
   /**
-   * Whether the status already reports this generation as stalled. A new grace period, after an
-   * operator restart or a deleted Secret, must not clear that.
+   * Whether the status already reports this generation as stalled. In that case no new grace period
+   * starts, for example after an operator restart or a deleted Secret, because it would clear the
+   * {@code Stalled} condition.
    */
   private static boolean isStalled(HamstringPipelineStatus status, long generation) {
     return status != null

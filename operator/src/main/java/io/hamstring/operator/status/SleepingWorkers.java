@@ -40,8 +40,8 @@ final class SleepingWorkers {
   }
 
   /**
-   * A stage that should wake counts as missing a worker, even if its Deployment still has no
-   * replicas.
+   * Adjusts the worker status of a stage that can scale to zero. A stage that should wake counts as
+   * missing a worker, even if its Deployment still has no replicas.
    */
   private static StageWorkerStatus of(
       StageWorkerStatus counted, StagePlan plan, Optional<ScalingDecision> scaling) {

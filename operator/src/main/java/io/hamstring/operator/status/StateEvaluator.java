@@ -100,9 +100,10 @@ public final class StateEvaluator {
   }
 
   /**
-   * The status that the operator wrote last stays the baseline until someone else changes the
-   * resource, because the API server may have pruned fields that its CRD lacks and would prune them
-   * again. A status from a previous operator process counts as just written.
+   * Returns the status against which the next status is compared. This is the status that the
+   * operator wrote last, until someone else changes the resource. The stored status is not used
+   * before that, because the API server prunes fields that an outdated CRD lacks, and would prune
+   * them again after each write. A status from a previous operator process counts as just written.
    */
   private static WrittenStatus written(
       HamstringPipeline resource, PipelineState before, Instant now) {
@@ -250,7 +251,10 @@ public final class StateEvaluator {
     return plan == null ? StageRollout.NONE : plan.progress();
   }
 
-  /** A stage has no plan if an edit that removes it could not be written. */
+  /**
+   * Adds the plan's message to the worker status. {@code plan} is null if an edit that removes the
+   * stage could not be applied.
+   */
   private static StageWorkerStatus withPlan(StageWorkerStatus workers, StagePlan plan) {
     if (plan == null || plan.message().isEmpty()) {
       return workers;

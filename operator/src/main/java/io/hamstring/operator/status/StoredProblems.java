@@ -32,8 +32,9 @@ final class StoredProblems {
   }
 
   /**
-   * Whether a problem is new. A reason with its own alert, such as a blocked partition, is also new
-   * if the same condition previously had another reason, such as dead letters.
+   * Whether the problem {@code is} counts as new, given the previous problem {@code was} of the
+   * same type, which may be null. A changed reason also counts as new if the new reason has its own
+   * alert. An example is a change from dead letters to a blocked partition.
    */
   static boolean isNew(PipelineCondition was, PipelineCondition is) {
     return was == null || Trait.OWN_ALERT.appliesTo(is.reason) && !is.reason.equals(was.reason);

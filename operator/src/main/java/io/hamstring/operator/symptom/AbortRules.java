@@ -26,8 +26,9 @@ final class AbortRules {
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
   /**
-   * How long transactions must be refused, because a leader change can cause a few refusals. This
-   * equals the delay of the {@code KafkaUnreachable} condition.
+   * How long Kafka must keep refusing transactions before the symptom is raised, because a leader
+   * change can cause a few refusals. This equals the delay of the {@code KafkaUnreachable}
+   * condition.
    */
   private static final Duration MIN_REFUSAL = Duration.ofSeconds(20);
 
@@ -45,7 +46,8 @@ final class AbortRules {
     long refused =
         evidence.freshReports().stream()
             .filter(evidence::isRefusedByKafka)
-            // If Kafka also refuses the abort, the worker reports a lost producer as the cause.
+            // Count lost-producer failures too. The worker reports that cause if Kafka also refuses
+            // the abort.
             .flatMap(report -> WriteFailures.of(report, true).stream())
             .filter(failures -> failures.lasted().compareTo(MIN_REFUSAL) >= 0)
             .count();

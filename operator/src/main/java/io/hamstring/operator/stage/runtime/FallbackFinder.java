@@ -56,8 +56,9 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
   }
 
   /**
-   * A Secret or ConfigMap without which the pods cannot start, and that is known not to exist. If
-   * the operator is not allowed to read an object, only a new pod can reveal that it is missing.
+   * Finds a Secret or ConfigMap that the pod template requires and that does not exist. An object
+   * that the operator is not allowed to read is assumed to exist; only a new pod can reveal that it
+   * is missing.
    */
   Optional<String> missingObject(String namespace, PodTemplateSpec template) {
     var pod = PodTemplates.toTree(template).path("spec");

@@ -50,14 +50,17 @@ public record LiveStageReader(
     return configMapOf(pipeline, stage).history(version, now);
   }
 
-  /** The wiring in the configuration of a pod template; empty if that configuration is gone. */
+  /**
+   * The brokers, consumer group and topics in the worker configuration of a pod template; empty if
+   * that configuration no longer exists.
+   */
   Optional<Wiring> wiringOf(String namespace, PodTemplateSpec template) {
     return objects.settingsOf(namespace, template.getSpec()).map(Wiring::of);
   }
 
   /**
-   * The former name of a renamed stage with the same consumer group, for as long as the former
-   * stage holds the proven version.
+   * The former name of a renamed stage, which is recognized by its consumer group. The result is
+   * empty once the stage under the former name no longer holds the proven version.
    */
   Optional<String> predecessorOf(
       HamstringPipeline owner, Pipeline pipeline, PipelineStage stage, Instant now) {

@@ -139,10 +139,11 @@ public record PipelineApplier(
   }
 
   /**
-   * The Deployment with the plan's pod template, strategy and replicas. If the stage is scaled
-   * externally, the current replica count is repeated, because the API server would reset an
-   * omitted field to 1. The resource version is then set, so that the write is rejected if the
-   * Deployment was scaled in the meantime.
+   * Returns the Deployment with the plan's pod template, strategy and replicas.
+   *
+   * <p>If the stage is scaled externally, the current replica count is included, because the API
+   * server would reset an omitted field to 1. In that case the resource version is set too, so that
+   * the write is rejected if the Deployment was scaled in the meantime.
    */
   private static Deployment deployment(
       Deployment desired, PlannedStage planned, Optional<String> fallbackHash) {
@@ -209,8 +210,8 @@ public record PipelineApplier(
   }
 
   /**
-   * The decision for a predecessor's Deployment. When that Deployment is scaled to zero, its
-   * replica count is stored in case the rename is reverted.
+   * The decision for the Deployment with a renamed stage's former name. When that Deployment is
+   * scaled to zero, its replica count is stored in case the rename is reverted.
    */
   private static DeploymentDecision ofPredecessor(StageDeployment live, int replicas) {
     var before = live.replicas() > 0 ? OptionalInt.of(live.replicas()) : live.replicasBeforeStop();

@@ -168,7 +168,8 @@ public final class PipelinePlanner {
   }
 
   /**
-   * Whether a proven version lacks a Secret or ConfigMap. No watch event signals when that changes.
+   * Whether a Secret or ConfigMap that a proven version requires is missing. The caller must check
+   * again later, because no watch event signals that the object has been created.
    */
   public boolean lacksObject() {
     return latest.get().reconciled().values().stream()
@@ -195,7 +196,8 @@ public final class PipelinePlanner {
             inputs.annotations(),
             inputs.source());
     var live = reader.read(inputs.pipeline(), request, inputs.predecessor(), inputs.proven(), now);
-    // A removed stage keeps its objects as they are.
+    // Ignore the stored history of a removed stage, so that its objects stay unchanged while it
+    // drains.
     Optional<RolloutHistory> history =
         stage.isDraining()
             ? Optional.empty()

@@ -33,7 +33,7 @@ final class PodTemplates {
   }
 
   /**
-   * Adds the hash that identifies a pod's version.
+   * Returns {@code desired} with the hash that identifies its version.
    *
    * @param live the template of the stage's Deployment
    * @param outdated the proven version, if the values of its Secrets have changed
@@ -72,8 +72,9 @@ final class PodTemplates {
   }
 
   /**
-   * The proven template as a new version with different Secret values. Its hash does not depend on
-   * the defaults that the API server has added, so it is the same wherever the template was found.
+   * Returns the proven template as a new version with the Secret values that {@code secretsHash}
+   * identifies. The new version hash is derived from the old one, and not from the template's
+   * content. Defaults that the API server has added to the template therefore do not affect it.
    */
   static PodTemplateSpec renewed(PodTemplateSpec proven, String secretsHash) {
     var template = JSON.clone(proven);
@@ -86,8 +87,9 @@ final class PodTemplates {
   }
 
   /**
-   * Whether the wanted template would be the proven version if it had the same configuration file.
-   * Hashes are compared because the API server adds defaults to a stored template.
+   * Whether {@code wanted} differs from {@code proven} only in the worker's configuration file.
+   * Hashes are compared instead of templates, because the API server adds defaults to a stored
+   * template.
    */
   static boolean differOnlyInConfig(PodTemplateSpec proven, PodTemplateSpec wanted) {
     var template = JSON.clone(wanted);

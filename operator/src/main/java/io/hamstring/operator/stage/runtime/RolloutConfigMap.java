@@ -16,16 +16,20 @@ import java.util.TreeMap;
  * The entries of a stage's {@code <name>.rollout} ConfigMap: the rollout state for its workers, and
  * the operator's stored history.
  *
- * <p>During a trial, the ConfigMap contains the proven pod template. The Deployment stores a hash
- * of that template, because more users may be allowed to write ConfigMaps than Deployments. If the
- * proven version's Secrets change, the ConfigMap marks that version as outdated: Kubernetes starts
- * old pods with the new values, so they require a trial too.
+ * <p>During a trial, the ConfigMap also contains the proven pod template. The Deployment stores a
+ * hash of that template to detect tampering, because more users may be allowed to write ConfigMaps
+ * than Deployments.
+ *
+ * <p>If the proven version's Secrets change, the ConfigMap marks that version as outdated.
+ * Kubernetes starts new pods of that version with the new values, so these pods require a trial
+ * too.
  */
 record RolloutConfigMap(Map<String, String> entries) {
 
   /**
-   * Deployment annotation with the hash of the stored pod template. More users may be allowed to
-   * write ConfigMaps than Deployments, and they must not be able to choose what the operator runs.
+   * Deployment annotation with the hash of the pod template in the ConfigMap. The operator uses
+   * that template only if the hash matches. Otherwise, a user who can write only ConfigMaps could
+   * choose which pods the operator runs.
    */
   static final String FALLBACK_HASH = "hamstring.io/fallback-hash";
 
@@ -79,8 +83,8 @@ record RolloutConfigMap(Map<String, String> entries) {
   }
 
   /**
-   * Derives the history from the entries for the workers. Earlier releases store only those, even
-   * in the middle of a rollout.
+   * Reconstructs the history from the ConfigMap entries that the workers read. Earlier releases
+   * store only those entries, even in the middle of a rollout.
    */
   private RolloutHistory derived(RolloutState state, String liveVersion, Instant now) {
     var history = RolloutHistory.proven(state.proven());

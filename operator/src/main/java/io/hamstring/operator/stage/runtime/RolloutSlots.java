@@ -63,9 +63,10 @@ public final class RolloutSlots {
   }
 
   /**
-   * Records a rollout in progress, including one that did not have to wait for a slot. A starting
-   * canary counts as progress, because it starts slowest just when more rollouts would do the most
-   * harm. The rest of the trial does not count, so a long trial frees the slot.
+   * Records a rollout in progress, including one that did not have to wait for a slot. The rollout
+   * keeps its slot while it makes progress, which means that more pods become ready or a canary is
+   * starting. A slow canary start suggests busy nodes, where more rollouts would do the most harm.
+   * The rest of the trial does not count as progress, so a long trial frees the slot.
    */
   public synchronized void occupy(StageKey stage, long readyPods, boolean isStarting, Instant now) {
     var old = slots.get(stage.pipeline(), stage);
