@@ -16,18 +16,20 @@ import java.util.Optional;
 final class DataLossRules {
 
   /**
-   * A worker report that precedes the operator's detection of a loss by more than this describes a
-   * different loss.
+   * How much earlier than the operator a worker can notice the same loss. An even earlier worker
+   * report describes a different loss.
    */
   private static final Duration SAME_LOSS = Duration.ofMinutes(1);
 
   private DataLossRules() {}
 
   /**
-   * The condition of a running stage. A replaced cluster takes precedence over the workers'
-   * reports, because a worker mistakes it for recreated topics. For a truncated log, the workers'
-   * more detailed reports take precedence, unless they predate the loss and would hide a later
-   * Kafka restore.
+   * The {@code DataLoss} condition of a running stage.
+   *
+   * <p>If the operator has detected a replaced cluster, that finding takes precedence, because a
+   * worker mistakes it for recreated topics. For a truncated log, the workers' reports take
+   * precedence, because they are more detailed. Reports from before the operator's finding are
+   * ignored, because they would hide a later Kafka restore.
    */
   static ObservedCondition dataLoss(StageEvidence evidence) {
     var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));
@@ -48,8 +50,9 @@ final class DataLossRules {
   }
 
   /**
-   * The data loss of a stopped stage, if any. A {@link HistoryLoss} stays reported for as long as a
-   * user can still set the stage's offsets before it resumes.
+   * The data loss of a stopped stage, if any. A {@link HistoryLoss} stays reported at least until a
+   * worker runs or someone sets the offsets. Until then, a user can still choose where the stage
+   * resumes.
    */
   static Optional<ObservedCondition> whileStopped(StageEvidence evidence) {
     return evidence

@@ -88,7 +88,8 @@ final class DatabaseRules {
 
   /**
    * The alert for records that a SQL stage skipped because its database is already past their
-   * offsets. The count of filtered records shows this, because such a stage filters nothing else.
+   * offsets. These records appear in the counter of filtered records, because a SQL stage filters
+   * records for no other reason.
    */
   static Optional<ObservedCondition> leftOut(StageEvidence evidence) {
     var window = evidence.thresholds().recordWindow();

@@ -6,13 +6,13 @@ package io.hamstring.operator.symptom;
  */
 enum EndEvidence {
   /**
-   * No further evidence, because the rule reports when it cannot decide, or counts within a window
-   * that expires.
+   * No further evidence is required. The rule either reports when it cannot decide, or counts
+   * events in a time window, so that the problem expires on its own.
    */
   RULE,
   /**
-   * The workers are group members and are not failing, because only then can they notice the
-   * problem.
+   * The workers are group members and are not failing. A worker that is not processing records
+   * could not notice that the problem persists.
    */
   AT_WORK,
   /** No worker is cut off from Kafka. */
@@ -27,6 +27,9 @@ enum EndEvidence {
    * Every group member is a known worker, or the operator has observed the group for long enough.
    */
   MEMBERS_KNOWN,
-  /** The operator has watched for long enough, and knows the age of each open transaction. */
+  /**
+   * The operator has observed the consumer group for long enough to detect the problem again, and
+   * knows the age of each open transaction.
+   */
   TRANSACTIONS_KNOWN
 }

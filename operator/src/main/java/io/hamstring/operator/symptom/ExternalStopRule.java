@@ -16,9 +16,9 @@ public final class ExternalStopRule {
   private ExternalStopRule() {}
 
   /**
-   * Reports records that have waited for {@code lagGrowthWindow}, or for a shorter {@code maxWait}.
-   * An active condition lasts while any record waits, because an operator restart resets the
-   * history.
+   * Raises the condition if records have waited for {@code lagGrowthWindow}, or for {@code maxWait}
+   * if that is shorter. Once raised, the condition stays active until the lag is zero, because an
+   * operator restart resets the measured waiting times.
    */
   public static ObservedCondition evaluate(
       MonitoredStage stage,

@@ -53,7 +53,10 @@ final class LagRules {
     return evidence.unknownIfLagIncomplete().orElseGet(new LagRules(evidence)::judge);
   }
 
-  /** The reasons for a growing lag are more specific, so they take precedence over maxWait. */
+  /**
+   * Checks for a growing lag first, and then for a {@code maxWait} violation. A growing lag takes
+   * precedence, because its reasons are more specific.
+   */
   private ObservedCondition judge() {
     var active = evidence.active().get(SymptomType.FALLING_BEHIND);
     boolean wasLate =
@@ -69,7 +72,8 @@ final class LagRules {
     var late =
         backlog.partitions().stream().filter(partition -> hasWaited(partition, maxWait)).toList();
     if (late.isEmpty()) {
-      // After an operator restart, the history understates how long records have waited.
+      // Keep an active condition until the stage is known to have caught up. After an operator
+      // restart, the history understates how long records have waited.
       var healthy = SymptomType.FALLING_BEHIND.healthy();
       return active == null || backlog.hasCaughtUp(maxWait.plus(pace.batchTimeout()))
           ? healthy
@@ -154,9 +158,9 @@ final class LagRules {
   }
 
   /**
-   * Whether records have waited in the partition for the whole window, and its lag does not shrink.
-   * The later parts of the window count too, because a backlog can arrive early in the window and
-   * be draining by now.
+   * Whether records have waited in the partition for the whole window, and its lag is not
+   * shrinking. The lag is also checked over the last half and the last fifth of the window, because
+   * a backlog can arrive early in the window and be draining by now.
    */
   private boolean isBehind(Partition partition) {
     return hasWaited(partition, window)

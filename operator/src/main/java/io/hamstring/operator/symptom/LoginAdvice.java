@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The remedy for a failed TLS handshake or login, whose cause is neither an outage nor a wrong
- * password. Workers report only the text of an error, so the causes are recognized by the messages
- * of the JDK and Kafka. The first matching constant applies.
+ * The remedies for failed TLS handshakes and logins, except for outages and wrong passwords.
+ * Workers report only the text of an error, so each constant matches error messages of the JDK or
+ * Kafka. The first matching constant applies.
  */
 enum LoginAdvice {
   UNTRUSTED_TOKEN_ENDPOINT(

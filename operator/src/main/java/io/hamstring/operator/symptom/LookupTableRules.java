@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Symptoms of workers that wait for a lookup table. Each cause belongs to the condition that
- * reports the same fault for other topics.
+ * Detects workers that are waiting for a lookup table. Each cause is reported in the condition that
+ * covers the same fault for other topics. For example, a missing table topic is reported in {@code
+ * TopicMissing}.
  */
 record LookupTableRules(StageEvidence evidence) {
 
@@ -28,23 +29,30 @@ record LookupTableRules(StageEvidence evidence) {
           WaitCause.TABLE_OPEN_TRANSACTION, ProblemReason.LOOKUP_TABLE_BLOCKED,
           WaitCause.TABLE_LOADING, ProblemReason.LOOKUP_TABLE_LOADING);
 
-  /** The causes that fail a canary trial. For a canary, the failed rollout reports them. */
+  /**
+   * The causes that fail a canary trial. If only a canary is affected, they are reported as a
+   * failed rollout instead of by these rules.
+   */
   private static final Set<WaitCause> FAIL_A_TRIAL =
       EnumSet.of(WaitCause.TABLE_MISSING, WaitCause.TABLE_FORBIDDEN, WaitCause.TABLE_TOO_LARGE);
 
-  /** How long an additional worker can load its tables before that is a problem. */
+  /**
+   * How long a worker without partitions can load its tables, while other workers are processing
+   * records, before a problem is reported.
+   */
   private static final Duration MAX_LOAD_TIME = Duration.ofMinutes(3);
 
   private record Waiting(WorkerReport worker, LookupReport.Wait reason) {}
 
-  /** The condition that reports this wait for a table. */
+  /** The condition that is raised if a worker waits for a lookup table because of {@code cause}. */
   static SymptomType symptomOf(WaitCause cause) {
     return REASONS.get(cause).type();
   }
 
   /**
-   * Replaces the result of a condition's other rules if workers wait for a table. A fault that
-   * affects more than the table, such as an outage of Kafka, takes precedence.
+   * Returns the lookup table alert for the {@code type} condition if there is one, and otherwise
+   * {@code found}, the result of the condition's other rules. {@code found} also takes precedence
+   * if its fault affects more than the table, such as a Kafka outage.
    */
   ObservedCondition over(SymptomType type, ObservedCondition found) {
     boolean hasWiderFault =

@@ -80,8 +80,9 @@ final class OffsetRules {
   }
 
   /**
-   * The alert for unread records that Kafka deleted while the stage had no workers. Only the
-   * operator can then see that a log begins after the committed offset.
+   * The alert for unread records that Kafka deleted while the stage had no workers. With no worker
+   * to report the loss, the operator detects it from a log start offset beyond the committed
+   * offset.
    */
   static Optional<ObservedCondition> deletedWhileStopped(StageEvidence evidence) {
     var gaps = new TreeMap<Partition, Long>();
@@ -92,8 +93,8 @@ final class OffsetRules {
             (partition, offsets) -> {
               long gap =
                   offsets.logStart().distanceAbove(offsets.committed()).toOptional().orElse(0);
-              // A gap of one offset may be only a transaction marker. A worker reports it when it
-              // starts.
+              // Ignore a gap of one offset, which may be only a transaction marker. If it was a
+              // record, a worker reports the loss when it starts.
               if (offsets.committed().value() >= 0 && gap > 1) {
                 gaps.put(partition, gap);
               }

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps a problem active until there is evidence that it has ended. It is not enough that its rule
- * no longer detects it, because a second fault or a restart can hide the problem.
+ * Keeps a problem active until there is evidence that it has ended. A problem can persist although
+ * its rule no longer detects it, because a second fault or a restart can hide it.
  */
 record ProblemEnds(StageEvidence evidence) {
 
@@ -53,8 +53,9 @@ record ProblemEnds(StageEvidence evidence) {
   }
 
   /**
-   * Whether all active workers are group members and not failing, or the workers that are own all
-   * partitions.
+   * Whether the workers are able to process records. A worker is able to if it is a group member
+   * and is not failing. Either all active workers must be in that state, or the ones that are must
+   * own all partitions.
    */
   private boolean workersAreAtWork() {
     var all =
@@ -79,8 +80,9 @@ record ProblemEnds(StageEvidence evidence) {
   }
 
   /**
-   * Whether polls have shown the consumer group for long enough to find this problem again. The
-   * rules report a member or transaction only after they have seen it for a while.
+   * Whether the operator has observed the consumer group for long enough to detect the {@code
+   * active} problem again. This takes time, because the rules report a member or transaction only
+   * after they have seen it for a while.
    */
   private boolean hasWatchedKafka(ObservedCondition active) {
     var thresholds = evidence.thresholds();

@@ -48,9 +48,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The reasons of active problems, each with its condition, the symptoms that it explains and the
- * evidence that clears it. The status can also contain a reason from another release, which gets
- * the properties that all reasons of its condition share.
+ * The reasons that a problem's condition can have. Each reason defines its condition, the other
+ * symptoms that it explains, and the evidence that clears it.
+ *
+ * <p>The status can also contain an unknown reason from another release. Such a reason gets only
+ * the properties that all known reasons of its condition share.
  */
 public enum ProblemReason {
   WORKERS_DISCONNECTED("WorkersDisconnected", KAFKA_UNREACHABLE, STOPPED_WORKERS, RULE),
@@ -220,8 +222,8 @@ public enum ProblemReason {
   }
 
   /**
-   * The runbook section for this reason: the condition type, or the reason itself if the condition
-   * has several.
+   * The title of the runbook section for this reason. It is the condition type if the condition has
+   * only one reason, and otherwise the reason's name.
    */
   String runbookSection() {
     return BY_TYPE.get(type).size() == 1 ? type.id() : id;

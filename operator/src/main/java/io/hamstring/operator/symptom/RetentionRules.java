@@ -28,8 +28,9 @@ final class RetentionRules {
   }
 
   /**
-   * The alert for offsets that expire soon because the stage has no workers. It is raised after
-   * half of the retention time, because Kafka may count from the last commit, which was earlier.
+   * The alert for offsets that will expire soon because the stage has no workers. It is raised
+   * after only half of the retention time, because Kafka may count from the last commit, which can
+   * be long before the workers stopped.
    */
   private static Optional<ObservedCondition> unusedOffsets(StageEvidence evidence) {
     var history = evidence.window().offsets();

@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * What a running or recent rollout explains about the failing records of a stage. The polls alone
- * do not show this.
+ * Facts about a running or recent rollout that explain why records of a stage are failing. The
+ * polls alone do not show these facts.
  *
- * @param suspect the edit after which the stage's invalid records began, or would begin now
+ * @param suspect the recent edit that is the likely cause if the stage rejects records as invalid
  * @param recentCanaries the pods that were on trial a few seconds ago
  */
 public record RolloutEvidence(
@@ -32,7 +32,11 @@ public record RolloutEvidence(
    */
   public record Edit(String stage, String version, Instant rollingAt) {}
 
-  /** Returns the symptoms without the alerts and the advice that the rollout contradicts. */
+  /**
+   * Adjusts the {@code found} symptoms for the rollout. Invalid records are attributed to the
+   * suspected edit. A blocked partition raises no new alert just after a canary has passed its
+   * trial, and gets different advice if its worker is being replaced.
+   */
   public Map<SymptomType, ObservedCondition> applyTo(
       Map<SymptomType, ObservedCondition> found,
       MonitoredStage stage,
@@ -70,7 +74,10 @@ public record RolloutEvidence(
     return condition != null && condition.reason().equals(reason.id());
   }
 
-  /** A tolerated record keeps its partition blocked until its first retry after the trial. */
+  /**
+   * Whether the partition is still blocked by a bad record that its worker tolerated during a trial
+   * that has just ended. The worker dead-letters or skips such a record only at the next retry.
+   */
   private boolean isLeftFromTrial(WorkerReport owner, PartitionReport partition) {
     return recentCanaries.contains(owner.pod())
         && !owner.diagnostics().awaitsProof()

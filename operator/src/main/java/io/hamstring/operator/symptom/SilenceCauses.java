@@ -57,8 +57,8 @@ final class SilenceCauses {
   }
 
   /**
-   * The failure since the last commit, if its cause is outside the worker, so that a restart would
-   * not help.
+   * The worker failure since the last commit, if its cause is external, such as an unreachable
+   * broker or service. Restarting the worker would not help in that case.
    */
   static Optional<WorkerRecovery> outage(StageEvidence evidence) {
     return evidence.freshReports().stream()
@@ -93,8 +93,8 @@ final class SilenceCauses {
   }
 
   /**
-   * A worker that keeps crashing. A single crash may be an external kill, but after the second one
-   * the worker is not merely starting.
+   * A worker that keeps crashing; empty if there is none. One crash does not count, because it may
+   * be an external kill, after which the worker is merely starting again.
    */
   static Optional<WorkerObservation> dyingWorker(StageEvidence evidence) {
     boolean allRestart = evidence.allKeepRestarting();
@@ -205,7 +205,10 @@ final class SilenceCauses {
         .map(found -> causeOfProblem(evidence, found.getKey(), found.getValue()));
   }
 
-  /** The switch has no default, so a new kind does not compile until it has a next step. */
+  /**
+   * Describes a worker's problem and what to do next. The switch has no default, so that a new kind
+   * of problem does not compile until it has its own advice.
+   */
   private static String causeOfProblem(StageEvidence evidence, String pod, WorkerProblem problem) {
     var detail = Objects.toString(problem.detail(), problem.kind().name());
     var quote = pod + " reports: " + detail;

@@ -47,7 +47,10 @@ public record StagePace(
         maxWait);
   }
 
-  /** The total wait above which a record violates {@code maxWait}. */
+  /**
+   * The longest time that a record is allowed to wait: the batch timeout plus {@code maxWait}.
+   * Empty without {@code maxWait}.
+   */
   Optional<Duration> waitLimit() {
     return maxWait.map(batchTimeout::plus);
   }

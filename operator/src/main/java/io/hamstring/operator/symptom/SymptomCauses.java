@@ -25,8 +25,9 @@ public final class SymptomCauses {
   private SymptomCauses() {}
 
   /**
-   * The worst active symptom that explains {@code type} and has no cause itself; empty if none
-   * does. A symptom that only reports unprocessed records ranks last.
+   * The root cause of the {@code type} symptom among the {@code active} symptoms; empty if none
+   * explains it. If there are several root causes, the most severe one is returned. A symptom that
+   * only reports unprocessed records ranks last.
    */
   public static Optional<SymptomType> causeOf(
       SymptomType type, Map<SymptomType, ObservedCondition> active) {
@@ -45,8 +46,9 @@ public final class SymptomCauses {
   }
 
   /**
-   * Whether {@code cause} explains {@code other}, which then cannot be its cause. For example,
-   * workers that are not ready because of their aborts do not explain those aborts.
+   * Whether {@code other} is a consequence of {@code cause}. In that case, {@code other} cannot
+   * also be the reason for {@code cause}. For example, workers that are not ready because of their
+   * aborts do not explain those aborts.
    */
   private static boolean isConsequenceOf(
       SymptomType cause, SymptomType other, Map<SymptomType, ObservedCondition> active) {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Explains a call that exceeded a time limit, so that all conditions that it causes name the same
- * limit and remedy.
+ * Explains a call to the stage's code that timed out. Such a call can raise several conditions,
+ * which all use this class so that they name the same timeout and remedy.
  */
 record TimeoutAdvice(StageEvidence evidence, String pod, TimedOutCall call) {
 

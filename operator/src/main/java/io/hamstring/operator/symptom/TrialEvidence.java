@@ -22,8 +22,8 @@ record TrialEvidence(StageEvidence evidence) {
   }
 
   /**
-   * The partitions in which a tolerated bad record waits for the end of the trial. Any other
-   * failing record fails the trial within seconds.
+   * The partitions that a canary leaves blocked until its trial ends, because of a bad record that
+   * the trial tolerates. Any other failing record fails the trial within seconds.
    */
   Set<Partition> heldPartitions() {
     return canaries()

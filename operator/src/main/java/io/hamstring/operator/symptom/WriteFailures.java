@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A worker's latest consecutive attempts, if they all failed because Kafka did not respond. Between
- * two recoveries, the worker looks healthy while it waits for its next timeout. Everything is
- * derived from one report, so a newly elected operator knows it after its first poll.
+ * A worker's current series of attempts that failed because Kafka did not respond. The series
+ * matters because, between two recoveries, the worker looks healthy while it waits for its next
+ * timeout. All data comes from one report, so a newly elected operator has it after its first poll.
  *
  * @param detail the latest error
  * @param lasted the time since the first failure, by the worker's own clock
@@ -30,16 +30,17 @@ record WriteFailures(String pod, String detail, Duration lasted) {
   private static final Duration MAX_ATTEMPT = Duration.ofSeconds(40);
 
   /**
-   * The failures in a report; empty unless the worker is recovering from such a failure, or is
-   * retrying after at least two of them.
+   * Reads the current series of failures from a report. The result is present if the worker is
+   * recovering from a request that Kafka did not answer, or is retrying after at least two such
+   * failures.
    */
   static Optional<WriteFailures> of(WorkerReport report) {
     return of(report, false);
   }
 
   /**
-   * Like {@link #of(WorkerReport)}, for a caller that knows whether Kafka is down or is refusing
-   * the worker.
+   * Like {@link #of(WorkerReport)}. If {@code isKafkaFailing} is true, a lost producer also counts
+   * as a failure. Pass true if Kafka is known to be down or to be refusing the worker.
    */
   static Optional<WriteFailures> of(WorkerReport report, boolean isKafkaFailing) {
     var running = report.recovery();

@@ -21,10 +21,16 @@ public final class BacklogHistory {
   /** Enough samples to cover more than a day. */
   private static final int MAX_SAMPLES = 100;
 
-  /** The gap between two samples is kept to at most their age divided by this value. */
+  /**
+   * Limits how far samples are thinned out. A sample is dropped only if the resulting gap is at
+   * most the age of the next sample divided by this value.
+   */
   private static final int RESOLUTION = 6;
 
-  /** After a longer gap between samples, the arrival times are unknown and the history restarts. */
+  /**
+   * The longest gap between two polls. After a longer gap, the arrival times of records are
+   * unknown, so the history restarts.
+   */
   private static final Duration MAX_GAP = Duration.ofMinutes(2);
 
   private final List<Partition> partitions;
@@ -131,8 +137,8 @@ public final class BacklogHistory {
   }
 
   /**
-   * Whether it is known that no record has waited longer than {@code wait}, or longer than one poll
-   * interval.
+   * Whether the samples prove that no unprocessed record is older than {@code wait}. Records that
+   * arrived since the previous poll never count as too old.
    */
   public boolean hasCaughtUp(Duration wait) {
     if (samples.isEmpty()) {

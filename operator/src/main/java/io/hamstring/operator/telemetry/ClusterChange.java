@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Determines which committed offsets were carried over when a different Kafka cluster appears at
- * the same address. It uses the first two polls of the new cluster, although running workers may
- * already have committed there before these polls.
+ * Determines which committed offsets were copied when a different Kafka cluster appears at the same
+ * address. It uses the first two polls of the new cluster. Running workers may already have
+ * committed there before these polls, so an existing offset alone does not prove a copy.
  */
 final class ClusterChange {
 

@@ -26,7 +26,10 @@ public record ContainerEnd(
 
   public static final ContainerEnd NONE = new ContainerEnd(0, null, false);
 
-  /** A single kill or node failure terminates all containers of a pod within this time. */
+  /**
+   * Containers of a pod that terminate within this time of each other count as one crash, such as a
+   * single kill or node failure.
+   */
   private static final Duration SAME_CRASH = Duration.ofSeconds(5);
 
   /** Creates the termination of a worker container that the kubelet restarts. */
@@ -49,8 +52,8 @@ public record ContainerEnd(
     if (earlier.count == 0 || Objects.equals(sidecar, earlier.sidecar)) {
       return Math.max(0, count - earlier.count);
     }
-    // The kubelet can drop a container's last state, so that the latest termination is an older
-    // one, or none.
+    // The counts of different containers are not comparable, so compare the times. The termination
+    // can also be older or missing, because the kubelet can drop a container's last state.
     boolean isNew = at != null && (earlier.at == null || at.isAfter(earlier.at.plus(SAME_CRASH)));
     return isNew ? 1 : 0;
   }

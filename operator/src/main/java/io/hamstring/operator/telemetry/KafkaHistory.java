@@ -82,8 +82,9 @@ public final class KafkaHistory {
   }
 
   /**
-   * The offsets to store in the status; null if the group has no offsets to lose. Their sum is
-   * omitted while a worker runs, because a rising sum would cause constant status writes.
+   * The offset data to store in the status; null if the group has never had offsets. The sum of the
+   * offsets is omitted while a worker runs, because a rising sum would cause constant status
+   * writes.
    */
   Offsets toPersist(StageObservation latest) {
     if (known == null || !known.hadOffsets()) {
@@ -138,7 +139,8 @@ public final class KafkaHistory {
     // offset reset that no poll observed.
     if (!poll.hasStartedWorker()) {
       undecided.addAll(newPlacesIn(fallen));
-      // A group restored from a backup lists its former members until their sessions expire.
+      // Wait until the group has no members, because a group restored from a backup lists its
+      // former members until their sessions expire.
       if (poll.group().isKnown() && poll.group().members().isEmpty()) {
         toConfirm.addAll(newPlacesIn(fallen));
       }

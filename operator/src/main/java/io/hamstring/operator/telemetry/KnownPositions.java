@@ -52,8 +52,8 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
   }
 
   /**
-   * Returns a {@link Fall} for each position that satisfies {@code condition}, with {@code number}
-   * as its current offset.
+   * Returns a {@link Fall} for each position in {@code found} that satisfies {@code condition} when
+   * compared with its former offset. {@code number} selects the current offset to report.
    */
   List<Fall> falls(
       Map<String, GroupPosition> found,

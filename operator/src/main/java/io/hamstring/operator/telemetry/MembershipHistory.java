@@ -36,18 +36,25 @@ record MembershipHistory(
   /** The number of losses kept, which equals the highest threshold that a spec can set. */
   private static final int MAX_LOSSES = 1000;
 
-  /** Workers that are lost within this time have a common cause, such as their node. */
+  /**
+   * Losses of different workers within this time count as one incident with a common cause, such as
+   * a node failure.
+   */
   private static final Duration SAME_MOMENT = Duration.ofSeconds(10);
 
-  /** The liveness probe needs longer than this to kill an unresponsive worker. */
+  /**
+   * How long a worker must have been unresponsive before its container terminated to count as
+   * frozen instead of crashed. The liveness probe takes longer than this to kill an unresponsive
+   * worker.
+   */
   private static final Duration MIN_FREEZE = Duration.ofSeconds(15);
 
   /** The first and the last poll to which Kafka did not respond. */
   record Outage(Instant from, Instant until) {
 
     /**
-     * Extends the outage at both ends. Workers notice an outage before the operator does, and
-     * notice a lost membership only after their backoff.
+     * The time by which an outage is extended at both ends. Workers notice an outage before the
+     * operator does, and notice a lost membership only after their backoff.
      */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
@@ -158,8 +165,9 @@ record MembershipHistory(
   }
 
   /**
-   * An outage requires two consecutive failed polls, because a single poll can fail on a busy
-   * machine and must not merge the losses around it into one incident.
+   * Returns the latest Kafka outage, updated with this poll. An outage requires two consecutive
+   * failed polls. A single poll can fail on a busy machine, and must not merge the membership
+   * losses around it into one incident.
    */
   private Outage nextOutage(StageObservation poll) {
     if (unansweredAt == null || !isUnanswered(poll)) {
@@ -170,8 +178,8 @@ record MembershipHistory(
   }
 
   /**
-   * Whether the worker container terminated while it was a group member. A termination before the
-   * pod's role was known counts if the pod turns out to be a member.
+   * Whether the worker container terminated while it was a group member. If the pod's membership
+   * was still unknown at that time, the termination counts once the pod is seen in the group.
    */
   private boolean hasEndedAsMember(
       WorkerObservation before, WorkerObservation worker, Map<String, Boolean> nextIsMember) {
@@ -199,8 +207,9 @@ record MembershipHistory(
   }
 
   /**
-   * Whether the poll can tell that a member left unexpectedly. Without a pod watch, a pod that was
-   * deleted on purpose looks like an unresponsive worker.
+   * Whether this poll can distinguish an unexpected loss of a member from a planned one. That
+   * requires a working pod watch, because a deliberately deleted pod otherwise looks like an
+   * unresponsive worker.
    */
   private static boolean showsUnplannedLeaves(StageObservation poll) {
     return poll.group().isKnown() && poll.fencing().podsWatched();
@@ -337,8 +346,8 @@ record MembershipHistory(
   }
 
   /**
-   * Whether two losses are the worker's and the sidecar's side of one crash, which two polls can
-   * observe separately.
+   * Whether one loss is a pod's worker and the other its sidecar, terminated by the same crash. Two
+   * different polls can observe these terminations.
    */
   private static boolean isSameCrash(MembershipLoss one, MembershipLoss other) {
     return one.pod().equals(other.pod())

@@ -51,7 +51,8 @@ public record OffsetHistory(
   }
 
   private Map<Partition, KnownOffset> nextKnown(StageObservation observation) {
-    // After a restart, the operator only knows that the group had offsets.
+    // Detect that all offsets vanished while the operator was down. After a restart, it knows only
+    // that the group had offsets, not their values.
     var lostAll =
         known.isEmpty()
             && unusedSince != null

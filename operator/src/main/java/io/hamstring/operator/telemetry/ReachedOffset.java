@@ -41,8 +41,9 @@ public record ReachedOffset(long offset, String topicId, String request, long re
   }
 
   /**
-   * Whether a replay request has run since {@code earlier}. An offset restored from a backup can
-   * also refer to a different request, but then it has a lower rewind number.
+   * Whether a replay request has run since {@code earlier}. A different request ID alone does not
+   * prove that, because offsets restored from a backup can contain an older request. A lower rewind
+   * number identifies that case.
    */
   boolean hasRequestAfter(ReachedOffset earlier) {
     var isEarlierRewind = rewind > 0 && rewind < earlier.rewind;

@@ -9,7 +9,10 @@ public final class Runbook {
 
   private Runbook() {}
 
-  /** The reference is preceded by a space, so that the message can end with a command to copy. */
+  /**
+   * Appends the reference to the runbook {@code section}. A space precedes the reference, so that
+   * the message can end with a command to copy.
+   */
   public static String pointTo(String section, String message) {
     return message + " (see " + section + " in the runbook)";
   }

@@ -68,8 +68,9 @@ public record StageLookupTables(List<WorkerObservation> workers) {
   }
 
   /**
-   * A wait for a lookup table that a worker reported in the latest poll. The wait of a canary does
-   * not count while the stage has other workers, because it does not delay their records.
+   * The reason why a worker is waiting for a lookup table, according to the latest poll; empty if
+   * none is waiting. A canary does not count while the stage has other workers, because it does not
+   * delay their records.
    */
   public Optional<LookupReport.Wait> currentWait() {
     var answering = workers.stream().filter(WorkerObservation::hasNewReport).toList();

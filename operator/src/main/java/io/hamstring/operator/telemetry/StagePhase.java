@@ -8,9 +8,12 @@ public enum StagePhase {
   QUEUED,
   /** Kubernetes is replacing the stage's pods. */
   ROLLING_OUT,
-  /** All workers have the version of the spec, but no records have proven it yet. */
+  /** All workers run the spec's version, but that version has not passed its canary trial yet. */
   ON_TRIAL,
-  /** A new worker that does not run its own trial is ready, but is not processing records. */
+  /**
+   * The rollout is paused because a new worker is ready but is not processing records. This applies
+   * only to workers of releases without canary trials.
+   */
   ROLLOUT_HALTED,
   /** The new version does not work, or the cluster has no capacity for it. */
   ROLLOUT_FAILED,

@@ -24,8 +24,8 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
   }
 
   /**
-   * Why a running worker is not ready, if the cause is a lookup table. Waits of a worker whose
-   * tables are loaded count only if they do not end by themselves.
+   * Why a running worker is not ready, if the cause is a lookup table. Once the worker has loaded
+   * its tables, only errors count, such as a missing topic or a table that is too large.
    */
   public static Optional<StartProblem> ofTables(String pod, LookupReport tables) {
     return tables
@@ -55,7 +55,7 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
         || kind == Kind.TABLE_LOADING;
   }
 
-  /** The kinds differ in what can resolve the problem. */
+  /** The kinds of start problem, which differ in what can resolve them. */
   public enum Kind {
     /** There is no error yet, for example while an image is being pulled. */
     SLOW,

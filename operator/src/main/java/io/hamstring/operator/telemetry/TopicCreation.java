@@ -11,9 +11,10 @@ import java.util.Map;
  * topic during its backoff, so that report counts only after the worker has retried.
  *
  * @param at the time of the poll that created a topic, or null if none did
- * @param outdatedAttempts per worker process, the attempt number in its first report after that
- *     poll, or {@link #NO_ATTEMPT} once the process has retried or recovered. The report of that
- *     poll itself is too early, because the worker can fail once more before the topic exists
+ * @param outdatedAttempts per worker process, the recovery attempt that may predate the topic, or
+ *     {@link #NO_ATTEMPT} once the process has retried or recovered. The number comes from the
+ *     first report after the poll that created the topic. That poll's own report is too early,
+ *     because the worker can fail once more before the topic exists.
  */
 public record TopicCreation(Instant at, Map<String, Integer> outdatedAttempts) {
 

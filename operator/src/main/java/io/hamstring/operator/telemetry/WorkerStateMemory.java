@@ -17,15 +17,15 @@ public record WorkerStateMemory(
     long totalBytes, long limit, Optional<StateUsage> usage, OptionalLong containerLimit) {
 
   /**
-   * The maximum state memory usage that a suggested memory limit aims for. It is below the warning
-   * threshold.
+   * The fraction of the state memory that would be in use with the suggested memory limit, at most.
+   * It is below the warning threshold.
    */
   private static final double TARGET_RATIO = 0.7;
 
   /** The ratio of container memory to state memory with default settings. */
   private static final double CONTAINER_PER_STATE_BYTE = 6.5;
 
-  /** Empty if the worker has not reported, or has no state store. */
+  /** Reads a worker's state memory; empty if the worker has not reported, or has no state store. */
   public static Optional<WorkerStateMemory> of(WorkerObservation worker) {
     return Optional.ofNullable(worker.report())
         .map(report -> report.diagnostics().state())
@@ -55,9 +55,9 @@ public record WorkerStateMemory(
   }
 
   /**
-   * Recommends a memory limit that fits the state and lookup tables of the fullest worker, and is
-   * at least twice that worker's limit. During a rollout, the spec and other workers can have a
-   * higher limit already.
+   * Recommends a memory limit that fits the state and lookup tables of the fullest worker. The
+   * recommendation is at least twice that worker's own limit. It is not based on the spec's limit,
+   * because during a rollout the spec and other workers can already have a higher one.
    */
   public static String remedyFor(StageObservation stage) {
     long mebibytes =
@@ -71,7 +71,10 @@ public record WorkerStateMemory(
         + (mebibytes > 0 ? ", for example to " + quantity : "");
   }
 
-  /** The memory that a worker's stores and lookup tables share, as if it were all state. */
+  /**
+   * A worker's memory usage with its lookup tables counted as state, because stores and tables
+   * share the same memory.
+   */
   private static Optional<WorkerStateMemory> withTables(WorkerObservation worker) {
     var state = of(worker);
     var tables = worker.extensions().lookup();

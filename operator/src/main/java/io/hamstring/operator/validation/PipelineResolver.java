@@ -90,8 +90,8 @@ public final class PipelineResolver {
   }
 
   /**
-   * Restores the running pipeline if no applied spec is stored. The latest spec is used instead,
-   * provided that it contains all stages and groups that the status lists.
+   * Reconstructs the running pipeline if the status contains no applied spec. The latest spec is
+   * used instead, provided that it contains all stages and groups that the status lists.
    */
   public Optional<Pipeline> restoreFromStatus(
       HamstringPipeline resource, UnaryOperator<Pipeline> withDraining) {
@@ -139,7 +139,10 @@ public final class PipelineResolver {
     secrets.forget(key, SpecVersion.APPLIED);
   }
 
-  /** Whether a Secret could not be read. No watch event signals when that changes. */
+  /**
+   * Whether a Secret or the role token key could not be read. The caller must check again later,
+   * because no watch event signals that it has become readable.
+   */
   public boolean lacksSecret(PipelineKey key, SpecResolution latest, Pipeline running) {
     return secrets.hasForbiddenSecret(key)
         || roleTokens.isKeyMissing(latest)

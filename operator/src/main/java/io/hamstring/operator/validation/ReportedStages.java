@@ -27,7 +27,8 @@ final class ReportedStages {
     if (status == null || status.stages == null || AppliedSpec.isStoredIn(status)) {
       return List.of();
     }
-    // Earlier releases also list the stages of a pipeline that has been paused since its creation.
+    // A paused pipeline without ready workers counts as not running, because earlier releases also
+    // list the stages of a pipeline that has been paused since its creation.
     var hasWorkers =
         status.stages.stream()
             .anyMatch(stage -> stage.readyReplicas != null && stage.readyReplicas > 0);
@@ -65,8 +66,9 @@ final class ReportedStages {
   }
 
   /**
-   * The exclusive names of the running stages: their Deployments, and their consumer groups on the
-   * brokers of the latest spec, which may be invalid.
+   * The names that the running stages own exclusively: those of their Deployments and their
+   * consumer groups. The groups' Kafka address is taken from the latest spec, even if that spec is
+   * otherwise invalid.
    */
   static Set<String> exclusiveNames(HamstringPipeline resource) {
     var names = new HashSet<String>();

@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Finds topic claims among all stored pipelines, including those that are not reconciled yet.
- * Unlike starting a pipeline, adding partitions cannot be undone, so a claim stays unknown
- * indefinitely while another claimant's Kafka cluster does not respond.
+ * Finds out whether another pipeline owns a topic, including pipelines that have not been
+ * reconciled yet. If another pipeline uses the same topic name and its Kafka cluster does not
+ * respond, the result stays {@code UNKNOWN} without a time limit. The reason is that adding
+ * partitions, unlike starting a pipeline, cannot be undone.
  *
  * @param hasAllPipelines whether the operator's cache has the pipelines of all watched namespaces
  */

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The log line rules that a stage copied from HAMSTRING's configuration. HAMSTRING's stages require
- * its standard rules, but those rules hide queries from Hamstring's detectors. Any other rule is a
- * custom one.
+ * The log line rules that a converted stage copied from the configuration of the HAMSTRING project.
+ * That project's own stages require its standard rules, but these rules hide DNS queries from the
+ * converted pipeline's detectors. The standard rules can therefore be deleted after the migration.
+ * Any other rule is a custom one.
  */
 record CopiedRules(List<JsonNode> all) {
 

@@ -74,8 +74,9 @@ public final class PipelineYaml {
   }
 
   /**
-   * Whether the collector feeds a time series inspector. Such an inspector also evaluates the
-   * repeated lines, so its collector keeps the look-back.
+   * Whether the collector feeds a time series inspector. Such a collector keeps its {@code
+   * lookBackLines} after the migration, because the inspector also evaluates the lines that the
+   * collector repeats.
    */
   private static boolean feedsTimeSeries(JsonNode collector, JsonNode stages) {
     return readers(collector, stages)

@@ -20,7 +20,10 @@ record TopicLimits(ConfigNode topics) {
   private static final int DEFAULT_PARTITIONS = 12;
   private static final List<String> RETENTION = List.of("retention.ms", "retention.bytes");
 
-  /** Kafka writes "no limit" as -1. */
+  /**
+   * Orders retention limits by size. A negative value is the largest, because Kafka uses -1 for "no
+   * limit".
+   */
   private static final Comparator<JsonNode> BY_SIZE =
       Comparator.comparingLong(limit -> limit.asLong() < 0 ? Long.MAX_VALUE : limit.asLong());
 
@@ -44,7 +47,8 @@ record TopicLimits(ConfigNode topics) {
                 spec.withObject("/config").put(setting.getKey(), setting.getValue().asText()));
     for (var key : RETENTION) {
       var limits = sections().flatMap(section -> section.at("config", key).raw().stream()).toList();
-      // Without a general limit, the other topics use the broker's default, which can be larger.
+      // Use the largest limit only if the configuration has a general one. Otherwise, the other
+      // topics use the broker's default, which can be larger.
       if (spec.path("config").has(key) && limits.stream().distinct().count() > 1) {
         var largest = limits.stream().max(BY_SIZE).orElseThrow().asText();
         spec.withObject("/config").put(key, largest);

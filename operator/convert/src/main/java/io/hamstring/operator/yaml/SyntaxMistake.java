@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * A missing dash or space, which the parser describes differently and often attributes to the next
- * line.
+ * A missing dash or space in a YAML file. The parser's own message for such a mistake is
+ * misleading, and often points to the next line.
  *
  * @param line the 1-based line number
  * @param remedy how to fix the mistake; never quotes the file
@@ -39,8 +39,8 @@ record SyntaxMistake(int line, String remedy) {
   }
 
   /**
-   * Checks the previous line, because an object's first field parses without its space until the
-   * second field follows.
+   * Looks for a missing space in the line before the error. If an object's first field lacks the
+   * space, the parser accepts that line and fails only at the second field.
    */
   private static Optional<SyntaxMistake> inLineBefore(int index, List<String> lines) {
     int before = index - 1;

@@ -16,10 +16,15 @@ final class YamlLimits {
   private static final int MAX_VALUES_OF_DOCUMENT = 100_000;
   private static final int MAX_VALUES_OF_FILE = 300_000;
 
-  /** Kubernetes accepts no larger object. */
+  /**
+   * The maximum number of characters in a document's scalars. Kubernetes accepts no larger object.
+   */
   private static final int MAX_TEXT_OF_DOCUMENT = 3 << 20;
 
-  /** Covers both scalar text and the paths under which line numbers are stored. */
+  /**
+   * The maximum number of characters per file. It covers both scalar text and the paths under which
+   * line numbers are stored.
+   */
   private static final int MAX_CHARACTERS_OF_FILE = 32 << 20;
 
   private int eventsOfDocument;
@@ -38,7 +43,10 @@ final class YamlLimits {
     }
   }
 
-  /** A parser that stops at a document that is too large, before all of it is in memory. */
+  /**
+   * Wraps {@code parser} so that it rejects an oversized document before the whole document is in
+   * memory.
+   */
   Parser limit(Parser parser) {
     return new Parser() {
       @Override

@@ -43,7 +43,7 @@ public final class YamlReader {
    */
   private static final Pattern SECRET = Pattern.compile("(?i)kind\\W{1,9}secret\\b");
 
-  /** The program whose rules apply. */
+  /** The program whose way of reading YAML this reader follows. */
   private enum Dialect {
     /**
      * Reads {@code y} and {@code n} as booleans, rejects duplicate keys, and unpacks a {@code
@@ -136,8 +136,8 @@ public final class YamlReader {
   }
 
   /**
-   * Error messages end up in CI logs, so they never quote a file that contains a Secret or a
-   * password.
+   * Describes a syntax error. The description does not quote a file that contains a Secret or a
+   * password, because error messages end up in CI logs.
    */
   private static String explain(MarkedYAMLException error, boolean hasSecret) {
     var problem = String.valueOf(error.getProblem());

@@ -16,7 +16,10 @@ final class YamlTabs {
 
   private YamlTabs() {}
 
-  /** Tabs inside scalars and in the indentation are preserved. */
+  /**
+   * Returns {@code text} with the tabs between tokens replaced. Tabs inside scalars and in the
+   * indentation are preserved.
+   */
   static String replace(String text, LoaderOptions options) {
     if (text.indexOf('\t') < 0) {
       return text;

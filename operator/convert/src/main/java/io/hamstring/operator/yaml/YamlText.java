@@ -13,7 +13,10 @@ final class YamlText {
   private static final int MAX_MEGABYTES = 8;
   private static final int MAX_BYTES = MAX_MEGABYTES << 20;
 
-  /** The parser's time for a line grows with the square of its length. */
+  /**
+   * The maximum line length in characters, because the time to parse a line grows with the square
+   * of its length.
+   */
   private static final int MAX_LINE = 1_000_000;
 
   private YamlText() {}
