@@ -65,10 +65,11 @@ public final class ResourceValidator {
   }
 
   /**
-   * A warning for a field without a value, if it seems to be a mistake. Kubernetes drops such a
-   * field silently.
+   * Returns a warning if a field without a value seems to be a mistake, because Kubernetes drops
+   * such a field silently.
    *
-   * @param prefix the path of the field's object with a trailing dot, or empty
+   * @param prefix the path of the enclosing object with a trailing dot; empty for the top level
+   * @param name the name of the field
    */
   public Optional<SpecProblem> warningAboutEmpty(String prefix, String name) {
     var known = fieldsAt(prefix);

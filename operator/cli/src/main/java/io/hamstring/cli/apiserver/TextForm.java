@@ -46,7 +46,10 @@ enum TextForm {
       "a whole number of bytes, or one with Ki, Mi, Gi, k, M or G",
       text -> text.replaceAll("\\s|B$", ""));
 
-  /** Identifies the form: a CRD pattern maps to the first form whose example matches it. */
+  /**
+   * A valid value of this form. {@link #of} selects the first form whose example matches the CRD's
+   * regular expression.
+   */
   private final String example;
 
   private final String description;

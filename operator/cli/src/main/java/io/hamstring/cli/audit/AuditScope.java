@@ -5,13 +5,15 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The records that an audit covers.
+ * Selects the records that an audit checks.
  *
- * <p>On the user's Kafka, these are the offsets that each stage has consumed during the run.
- * Outputs without our headers are ignored, but a missing result still counts as lost.
+ * <p>On the user's own Kafka cluster, other programs may write to the same topics. The audit then
+ * checks only the offsets that each stage has consumed during the run. It ignores output records
+ * without Hamstring's headers, but an input record without a result still counts as lost.
  *
- * @param committed the offsets of each stage after its workers have stopped; null if the run is the
- *     only user of its topics, so that all of their records count
+ * @param start the offsets at which the run began
+ * @param committed the committed offsets of each stage after its workers have stopped; null if only
+ *     this run uses the topics, in which case all records are checked
  */
 public record AuditScope(RunStart start, Map<String, Map<TopicPartition, Long>> committed) {
 

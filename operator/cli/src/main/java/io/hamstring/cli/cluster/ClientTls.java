@@ -66,7 +66,12 @@ final class ClientTls {
     http.sslContext(keys, trust);
   }
 
-  /** The content of a field that is either inline or a file. */
+  /**
+   * The PEM text of a kubeconfig's certificate or key, which is either inline or in a separate
+   * file.
+   *
+   * @param field the name of the kubeconfig field, for error messages
+   */
   record Pem(String field, String text) {
 
     static Optional<Pem> of(String field, String data, String file, Path folder)

@@ -82,7 +82,10 @@ public final class ClusterOptions {
     this.pluginMessages = pluginMessages;
   }
 
-  /** Runs the task with a client. After a failure, it prints the cause and returns 1. */
+  /**
+   * Runs the task with a Kubernetes client, and returns the task's exit code. If connecting or the
+   * task fails, prints the cause and returns 1.
+   */
   public int run(Task task) throws InterruptedException {
     try {
       connection = Kubeconfig.read(kubeconfig, context, variables, pluginMessages);
@@ -104,7 +107,7 @@ public final class ClusterOptions {
     return FAILED;
   }
 
-  /** The name of the context that a task uses. */
+  /** The name of the kubeconfig context in which {@link #run} runs its task. */
   public String context() {
     return context;
   }

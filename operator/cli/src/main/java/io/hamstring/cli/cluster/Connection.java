@@ -9,10 +9,11 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /**
- * How a kubeconfig's context reaches its API server.
+ * The settings for connecting to the API server of a kubeconfig context.
  *
- * @param tlsServerName the cluster's {@code tls-server-name}, which the JDK's client cannot apply
- * @param impersonated the user's {@code as}
+ * @param tlsServerName the cluster's {@code tls-server-name}, which the JDK's HTTP client does not
+ *     support
+ * @param impersonated the user to impersonate, from the kubeconfig's {@code as} field
  */
 record Connection(
     Config config,
@@ -33,7 +34,7 @@ record Connection(
         });
   }
 
-  /** Explains a proxy's status 407. */
+  /** The error message for HTTP status 407, with which a proxy demands a login. */
   String explainProxyLogin() {
     return "%s requires a valid login; add or correct USER:PASSWORD@ before its host"
         .formatted(proxy.map(ProxyRoute::toString).orElse("a proxy"));
@@ -43,7 +44,8 @@ record Connection(
   String explainNoResponse(Throwable failure) {
     var cause =
         Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "no connection");
-    // The JDK returns a 407 response to CONNECT without a body, on which the client library fails.
+    // Detect a proxy's 407 response to CONNECT by the exception message. The JDK returns that
+    // response without a body, which makes the fabric8 client fail.
     if (proxy.isPresent() && cause.contains("AsyncBody.done()")) {
       return explainProxyLogin();
     }

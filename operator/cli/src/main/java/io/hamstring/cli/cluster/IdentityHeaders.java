@@ -16,8 +16,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Adds the impersonation and the basic authentication of a kubeconfig's user to each request. The
- * client library ignores impersonation, and a user name without a password.
+ * Adds the impersonation and basic authentication headers of a kubeconfig's user to each request.
+ * The fabric8 client ignores the impersonation fields, and also ignores a user name that has no
+ * password.
  */
 final class IdentityHeaders implements Interceptor {
 
@@ -32,9 +33,10 @@ final class IdentityHeaders implements Interceptor {
   private final List<Map.Entry<String, String>> headers = new ArrayList<>();
 
   /**
-   * Reads the user's fields.
+   * Builds the headers from a kubeconfig's user entry.
    *
-   * @throws IOException if a request would not have the identity that they describe
+   * @throws IOException if the entry is incomplete, contradictory or unsupported, so that requests
+   *     would not run as the intended user
    */
   IdentityHeaders(AuthInfo user) throws IOException {
     add("as-uid", "Impersonate-Uid", Stream.ofNullable(user.getAsUid()).toList());

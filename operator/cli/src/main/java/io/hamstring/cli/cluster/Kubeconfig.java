@@ -57,11 +57,12 @@ final class Kubeconfig {
   }
 
   /**
-   * Reads the settings of a client. Each field that affects the route or the identity is applied or
-   * rejected.
+   * Reads the connection settings from the kubeconfig. A field that affects where requests go, or
+   * as which user they run, is either applied or causes an exception.
    *
-   * @param file the file that the user has named, or null
-   * @param context the context that the user has named, or null
+   * @param file the value of {@code --kubeconfig}, or null
+   * @param context the value of {@code --context}, or null
+   * @param variables the environment variables
    * @param messages the destination of a credential plugin's stderr
    * @throws IOException if the settings are incomplete or unsupported; the message has the remedy
    */
@@ -102,9 +103,9 @@ final class Kubeconfig {
     var identity = new IdentityHeaders(user);
     var tls = new ClientTls(cluster, clusterEntry.folder, user, userEntry.folder);
 
-    // Pass the client library only the fields that it handles as kubectl does. The original user
-    // entry is reused because the library renews an auth-provider's token and writes it to the file
-    // recorded in that entry.
+    // Give the fabric8 client only the fields that it handles the same way as kubectl. Modify the
+    // original user entry instead of creating a new one: the entry records its kubeconfig file, to
+    // which the client writes an auth-provider's renewed token.
     var tokenOnly = new AuthInfo();
     tokenOnly.setAuthProvider(user.getAuthProvider());
     userEntry.element.setUser(tokenOnly);

@@ -29,9 +29,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Gets the credentials of a kubeconfig's user from a token file or a login plugin, as kubectl does.
- * The client library ignores the file, hides the failures of a plugin, and can renew a token with
- * the credentials of another user.
+ * Gets the credentials of a kubeconfig's user from a token file or a credential plugin, as kubectl
+ * does. The fabric8 client is not used for this: it ignores the token file, hides plugin failures,
+ * and can renew a token with the credentials of another user.
  */
 final class Login {
 

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The HTTP proxy in front of an API server, chosen by the rules of kubectl. The client library's
- * rules differ: it confuses the proxy's scheme with the server's, and also proxies loopback
- * addresses.
+ * The HTTP proxy through which an API server is reached, chosen by the rules of kubectl. The
+ * fabric8 client's rules differ: that client confuses the proxy's URL scheme with the server's, and
+ * uses the proxy even for loopback addresses.
  *
  * @param origin the kubeconfig field or the environment variable that names the proxy
  * @param login {@code user:password}, or null
@@ -146,8 +146,8 @@ record ProxyRoute(String origin, HostAndPort address, String login) {
     http.proxyType(HttpClient.ProxyType.HTTP)
         .proxyAddress(new InetSocketAddress(address.getHost(), address.getPort()));
     if (login != null) {
-      // By default, the JDK disables Basic authentication for CONNECT. It reads this property once,
-      // at its first request.
+      // Enable Basic authentication for CONNECT requests, which the JDK disables by default. The
+      // JDK reads this property only once, at its first request.
       System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
       http.proxyAuthorization(HttpClientUtils.basicCredentials(login));
     }

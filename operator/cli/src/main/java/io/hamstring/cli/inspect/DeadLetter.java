@@ -49,7 +49,10 @@ record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
             header(DeadLetterHeaders.OFFSET));
   }
 
-  /** The failed record as JSON. Requires {@link #hasBody}. */
+  /**
+   * The original input record that failed, as JSON. Call this method only if {@link #hasBody} is
+   * true.
+   */
   String original(WorkerSettings settings) {
     var headers = List.of(record.headers().toArray());
     int added = headers.stream().map(Header::key).toList().lastIndexOf(DeadLetterHeaders.BODY);

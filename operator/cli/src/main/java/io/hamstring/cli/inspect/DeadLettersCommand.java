@@ -143,8 +143,9 @@ public final class DeadLettersCommand implements Callable<Integer> {
   }
 
   /**
-   * The offsets at which a replay would start. As in the operator, the group's committed offset
-   * takes precedence over the pipeline status.
+   * The offsets in the dead-letter topic at which a replay would start. Like the operator, this
+   * method uses the committed offset of the stage's group, and falls back to the progress of
+   * earlier replays in the pipeline status.
    */
   private static Map<TopicPartition, Long> startsOfReplay(
       TopicDescription topic,

@@ -22,8 +22,8 @@ final class ExceptionGroups {
   private final MostFrequent<String, Group> groups = new MostFrequent<>(MAX_KEPT);
 
   /**
-   * Message counts for all groups. They share one limit, because most groups have few distinct
-   * messages.
+   * Counts the exception messages of all groups. One size limit covers all groups together, because
+   * most groups have few distinct messages.
    */
   private final MostFrequent<Message, Message> messages = new MostFrequent<>(MAX_KEPT_MESSAGES);
 
@@ -60,8 +60,8 @@ final class ExceptionGroups {
   }
 
   /**
-   * Rows for a group's most frequent messages; empty if all of its dead letters have the same
-   * message.
+   * The output rows for the most frequent messages of one exception. Empty if all {@code count}
+   * dead letters with this exception have the same message.
    */
   private List<String> messageRows(String exception, long count) {
     var shown =

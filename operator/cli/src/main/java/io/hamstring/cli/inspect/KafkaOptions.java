@@ -85,7 +85,8 @@ final class KafkaOptions {
     }
     properties.keySet().removeIf(name -> name.startsWith("group."));
     allowTokenSource(properties);
-    // The default validator needs jose4j, which only brokers and Kafka's own tools have.
+    // Default to a JWT validator that works without jose4j. Kafka's default validator requires that
+    // library, which is shipped only with brokers and Kafka's own tools.
     properties.putIfAbsent(
         SaslConfigs.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS, ClientJwtValidator.class.getName());
     return new KafkaConnection(address, properties);
@@ -127,8 +128,8 @@ final class KafkaOptions {
     properties
         .stringPropertyNames()
         .forEach(name -> byName.put(name, properties.getProperty(name)));
-    // A byte order mark or UTF-16 corrupts property names, and Kafka would ignore those properties,
-    // including the TLS setting.
+    // Reject non-ASCII property names, which result from a byte order mark or UTF-16. Kafka would
+    // ignore such properties, even the one that enables TLS.
     if (byName.keySet().stream().anyMatch(name -> !name.matches("\\p{Print}*"))) {
       throw new IOException(
           ("--command-config: %s contains a non-ASCII property name; save the file as plain text"

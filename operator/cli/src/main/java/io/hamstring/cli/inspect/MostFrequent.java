@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Counts keys in bounded memory. At the limit, the less frequent half is evicted, so that many
- * unique keys, such as messages that contain an ID, cannot hide a frequent key that appears later.
+ * Counts keys in bounded memory. When the limit is reached, the less frequent half of the keys is
+ * evicted. This leaves room for a frequent key that appears only after many unique keys, such as
+ * messages that contain an ID.
  *
- * @param <K> what is counted
- * @param <V> what else is remembered about a key
+ * @param <K> the type of the counted keys
+ * @param <V> the type of the value that is stored with each key
  */
 final class MostFrequent<K, V> {
 
@@ -36,7 +37,10 @@ final class MostFrequent<K, V> {
     this.limit = limit;
   }
 
-  /** Counts the key, and returns its value. */
+  /**
+   * Increments the key's count, and returns the value stored with the key. For a new key, {@code
+   * firstValue} supplies that value.
+   */
   V add(K key, Supplier<V> firstValue) {
     if (entries.size() == limit && !entries.containsKey(key)) {
       entries.entrySet().stream()

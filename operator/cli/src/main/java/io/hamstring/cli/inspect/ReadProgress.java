@@ -31,8 +31,8 @@ final class ReadProgress {
   }
 
   /**
-   * Restarts the stall timer before a partition is read, because a pager may have blocked the
-   * output until now.
+   * Restarts the stall timer. Call it before reading a partition, so that time spent blocked on a
+   * pager such as {@code less} does not count as a stall.
    */
   void resume() {
     movedAt = nanoTime.getAsLong();

@@ -34,9 +34,10 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads committed records up to fixed end offsets, without joining a consumer group. For
- * interactive use, each method throws a {@link KafkaException} if Kafka does not respond, and fails
- * early if Kafka has never responded.
+ * Reads committed records up to fixed end offsets, without joining a consumer group. Because a user
+ * is waiting, no method blocks indefinitely: each throws a {@link KafkaException} if Kafka does not
+ * respond. If Kafka has not responded at all yet, admin calls fail early, unless the user has
+ * configured a timeout.
  */
 final class TopicReader implements AutoCloseable {
 
@@ -45,13 +46,14 @@ final class TopicReader implements AutoCloseable {
   private static final String TIMEOUT_SETTING = "default.api.timeout.ms";
 
   /**
-   * The default API timeout. A call can require several consecutive responses from a slow broker.
+   * The default for {@code default.api.timeout.ms}. It is long because one client call can require
+   * several consecutive responses from a slow broker.
    */
   private static final String CALL_MILLIS = "30000";
 
   /**
-   * The request timeout. It includes connection setup, and leaves a call enough time to try another
-   * broker.
+   * The default for {@code request.timeout.ms}, which includes connection setup. It is shorter than
+   * {@link #CALL_MILLIS}, so that a call has time to try another broker.
    */
   private static final String REQUEST_MILLIS = "10000";
 
@@ -67,7 +69,8 @@ final class TopicReader implements AutoCloseable {
           "enable.auto.commit", "false",
           "auto.offset.reset", "none",
           "allow.auto.create.topics", "false",
-          // Short, because the next partition cannot be fetched until the previous fetch returns.
+          // Keep the fetch wait short, because the next partition cannot be fetched until the
+          // previous fetch returns.
           "fetch.max.wait.ms", "20",
           "enable.metrics.push", "false");
 
@@ -162,8 +165,9 @@ final class TopicReader implements AutoCloseable {
   }
 
   /**
-   * The last stable offsets. A running stage nearly always has an open transaction, so the user is
-   * warned only if a transaction is still open after a short wait.
+   * Returns the last stable offset of each partition. If an open transaction hides records, waits
+   * up to {@link #TRANSACTION_WAIT} for it to end, and only then warns the user. A running stage
+   * nearly always has an open transaction, so an immediate warning would be noise.
    */
   private Map<TopicPartition, Long> stableEnds(String topic, List<TopicPartition> partitions) {
     var latest =
@@ -246,8 +250,8 @@ final class TopicReader implements AutoCloseable {
   }
 
   /**
-   * Whether a broker has responded and no connection was closed. A listener that requires
-   * authentication responds once, and then closes the connection.
+   * Whether a broker has responded and no connection was closed. One response alone proves nothing:
+   * a listener that requires authentication also responds once, and then closes the connection.
    */
   private boolean isKafkaResponding() {
     return hasCounted("response-total") && !hasCounted("connection-close-total");

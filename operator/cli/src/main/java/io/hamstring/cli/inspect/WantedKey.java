@@ -33,8 +33,9 @@ final class WantedKey implements Predicate<byte[]> {
   }
 
   /**
-   * Decodes JSON escapes. A small binary number is valid UTF-8, but its zero bytes cannot be passed
-   * on a command line.
+   * Decodes the JSON escapes in a key; empty if there are none or they are invalid. Escapes are
+   * needed for keys such as small binary numbers, which are valid UTF-8 but contain zero bytes that
+   * a command line cannot pass.
    */
   private static Optional<byte[]> unescaped(String text) {
     try {

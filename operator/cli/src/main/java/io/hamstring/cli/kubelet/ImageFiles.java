@@ -32,7 +32,10 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
   private static final Set<String> NOT_SEARCHED = Set.of("node_modules", ".venv", ".git");
   private static final int MAX_DEPTH = 3;
 
-  /** Replaces the paths of mounts, and the paths below {@code /app} that have a copy. */
+  /**
+   * Replaces container paths in the text with local paths. This applies to volume mounts, and to
+   * the files below {@code /app} that have a local copy.
+   */
   String toLocalPaths(String text) {
     return BELOW_APP
         .matcher(pod.toLocalPaths(text, container))
@@ -62,19 +65,22 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
   }
 
   /**
-   * How many leading {@link #words} can be scripts: the whole command, plus the first argument if
-   * the command is a single word, such as an interpreter.
+   * How many elements at the start of {@link #words} can be the path of a script. These are all
+   * elements of {@code command}. If {@code command} is a single word, such as an interpreter, the
+   * first argument counts too.
    */
   int scriptWords() {
     return container.getCommand().size() == 1 ? 2 : container.getCommand().size();
   }
 
   /**
-   * Returns the local form of a word that can be a script.
+   * Maps an element of the container's command line, which may be the path of a script, to its
+   * local equivalent.
    *
    * @param sidecars the sidecars of all stages, used to prevent a stage from running another
    *     stage's script
-   * @throws MissingConfigException if it is not clear which file is meant
+   * @throws MissingConfigException if the script has no local copy although it needs one, or its
+   *     copy is ambiguous
    */
   String script(String word, Supplier<List<Container>> sidecars) {
     var copies = copiesOf(word);

@@ -31,7 +31,7 @@ final class PodNetwork {
   /** Starts at a random address, because other programs may also use such addresses. */
   private int nextAddress = ThreadLocalRandom.current().nextInt(ADDRESSES);
 
-  /** The address of a pod, and the pod with the ports that it must use there. */
+  /** The loopback address assigned to a pod, and the pod with the ports to use at that address. */
   record Placement(Pod pod, String address) {}
 
   PodNetwork(boolean hasManyAddresses) {
@@ -39,13 +39,14 @@ final class PodNetwork {
   }
 
   static PodNetwork ofThisMachine() {
-    // Probe the last address, because a user may have configured aliases for the first few.
+    // Test whether the last address can be bound. The first few prove nothing, because a user may
+    // have configured them as aliases.
     return new PodNetwork(ServerProcess.isFree(address(ADDRESSES - 1), 0));
   }
 
   /**
-   * Assigns an address or port to a new pod. The ports of the other pods stay reserved even while
-   * they restart.
+   * Assigns a loopback address or a port to a new pod. The ports of the pods in {@code others} are
+   * never assigned, even if they are unbound during a restart.
    */
   Placement place(Pod pod, List<Pod> others) {
     return hasManyAddresses
@@ -82,8 +83,8 @@ final class PodNetwork {
   }
 
   /**
-   * Changes the worker's HTTP port, in those containers that read it from the worker's environment
-   * variable.
+   * Returns a copy of the pod in which the worker listens on {@code port}. Only containers that
+   * have the worker's HTTP port variable are changed.
    */
   private static Pod withWorkerPort(Pod pod, int port) {
     var changed = new PodBuilder(pod).build();

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  */
 record WorkerHeap(int javaRelease) {
 
-  /** Java 26 warns about {@code -XX:MaxRAM}, 27 ignores it, and 28 rejects it. */
+  /**
+   * The last Java release on which {@code -XX:MaxRAM} is used. Java 26 warns about the option, 27
+   * ignores it, and 28 rejects it.
+   */
   private static final int LAST_WITH_MAX_RAM = 25;
 
   private static final Pattern SHARE = Pattern.compile("-XX:MaxRAMPercentage=(\\d+(?:\\.\\d+)?)");

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 final class LogTail {
 
   /**
-   * Large enough for the trace of a stack overflow as one JSON line. Longer lines are truncated.
+   * The length at which a line is truncated. It is large enough for a JSON log line with the stack
+   * trace of a StackOverflowError.
    */
   private static final int MAX_LINE_BYTES = 1 << 20;
 

@@ -67,8 +67,8 @@ final class SidecarLogParser implements Consumer<String> {
   }
 
   /**
-   * Prints the traceback if it contains a frame of the user's code. Any other exception was either
-   * caught or is reported by the worker.
+   * Prints the collected traceback if it contains a frame of the user's code. Other tracebacks are
+   * dropped, because their exception was either caught or is reported by the worker.
    */
   private void endTraceback(String type, String lastLine) {
     wasLastOfUser = traceback.size() > 1;

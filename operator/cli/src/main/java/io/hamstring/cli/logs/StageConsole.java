@@ -13,10 +13,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Prints the lines and exceptions of one stage, within limits. Not thread-safe. */
+/**
+ * Prints the log lines and exceptions of one stage, up to {@value #MAX_LINES} lines and {@value
+ * #MAX_EXCEPTIONS} distinct exceptions. Not thread-safe.
+ */
 final class StageConsole {
 
-  /** Identifies warnings about incorrect results, from a worker or from {@code sidecar.py}. */
+  /**
+   * The prefixes of the warnings about incorrect results that a worker or {@code sidecar.py} logs.
+   */
   static final List<String> WARNING_PREFIXES =
       List.of(CallGuard.MESSAGE_START, SidecarWarnings.OMITTED_KEY, SidecarWarnings.OMITTED_VALUE);
 

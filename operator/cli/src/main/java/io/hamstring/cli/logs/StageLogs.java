@@ -18,7 +18,9 @@ public final class StageLogs {
   private final Map<String, StageConsole> consoles = new LinkedHashMap<>();
   private final Map<String, String> sidecarByStage = new HashMap<>();
 
-  /** Kept after a pod is gone, because its log file remains. */
+  /**
+   * The reader of each log file. An entry is kept after its pod is gone, because the file remains.
+   */
   private final Map<Path, LogTail> tails = new LinkedHashMap<>();
 
   private final Map<Path, String> stageBySidecarLog = new TreeMap<>();

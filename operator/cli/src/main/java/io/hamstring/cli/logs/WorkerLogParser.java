@@ -84,8 +84,9 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
   }
 
   /**
-   * The stack frames outside Hamstring, its core libraries and the JDK. A long trace keeps both
-   * ends: where a library threw, and where the stage called it.
+   * The stack frames that do not belong to Hamstring, its core libraries or the JDK. A long trace
+   * is shortened in the middle, so that it still shows where a library threw the exception and
+   * where the stage called that library.
    */
   private static List<String> frames(JsonNode thrown) {
     var frames = new ArrayList<String>();

@@ -2,7 +2,7 @@ package io.hamstring.cli.project;
 
 import java.util.Locale;
 
-/** The languages for which the package has a template. */
+/** The languages for which {@code hamstring new} has a project template. */
 enum Language {
   JAVA,
   PYTHON;

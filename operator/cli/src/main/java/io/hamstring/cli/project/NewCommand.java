@@ -130,7 +130,8 @@ public final class NewCommand implements Callable<Integer> {
    * only {@code .git} counts as empty.
    */
   private void requireUsable(Path project) throws IOException, RunFailedException {
-    // ':' separates class path entries, and Maven decodes '%' in file URLs.
+    // Reject paths with ':', which separates class path entries, or with '%', which Maven decodes
+    // in file URLs.
     if (language == Language.JAVA && project.toString().matches("(?s).*[:%].*")) {
       throw usageError(
           "Maven cannot build in %s; choose a directory without ':' or '%%' in its path"

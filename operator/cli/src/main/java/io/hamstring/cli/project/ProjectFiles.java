@@ -47,8 +47,8 @@ final class ProjectFiles {
   }
 
   /**
-   * Writes the files to an absolute path without overwriting any. On failure, it removes only what
-   * it created.
+   * Writes the files into the {@code project} directory, which must be an absolute path. Existing
+   * files are never overwritten. On failure, the files and directories created so far are deleted.
    */
   void writeTo(Path project) throws IOException {
     var created = new ArrayDeque<Path>();

@@ -94,7 +94,7 @@ public final class ReplayCommand implements Callable<Integer> {
               + " 10m.")
   private String timeout = "10m";
 
-  /** The wait between two reads of the status. */
+  /** Sleeps between two reads of the pipeline status. */
   @FunctionalInterface
   interface Pause {
     void await() throws InterruptedException;
@@ -167,8 +167,8 @@ public final class ReplayCommand implements Callable<Integer> {
       }
       preview(planned, dryRun);
       confirm();
-      // The dry run is still in the spec only if nobody has submitted another request in the
-      // meantime.
+      // Replace the dry run in spec.replays with the real request. Fail if the stage's entry is
+      // neither of the two, because then someone else has replaced or removed it in the meantime.
       client.update(
           current -> {
             if (!current.asksFor(dryRun) && !current.asksFor(request)) {
@@ -283,8 +283,9 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /**
-   * Removes the dry run from the spec. The request that it replaced is restored only if the status
-   * still contains that request's result, because it could otherwise run again.
+   * Removes the dry run from {@code spec.replays}. The dry run may have replaced an earlier request
+   * of the stage. That request is put back only if the status still contains its result, because
+   * the operator could otherwise run it again.
    */
   private void withdraw(RequestClient client, ReplayRequest dryRun, StageRequests before) {
     try {
@@ -304,8 +305,8 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /**
-   * Polls the request and prints its phases. Returns the resource once the request has succeeded,
-   * or empty on timeout.
+   * Polls the pipeline status, and prints the progress of the replay request. Returns the latest
+   * snapshot once the request has succeeded, or empty on timeout.
    */
   private Optional<StageRequests> follow(RequestClient client, ReplayRequest request)
       throws IOException, InterruptedException {
@@ -327,8 +328,8 @@ public final class ReplayCommand implements Callable<Integer> {
   private boolean hasSucceeded(StageRequests current, ReplayRequest request) throws IOException {
     var status = current.statusOf(request.id());
     var phase = status.map(Replay::phase).orElse(Replay.Phase.PENDING);
-    // A request that has started can complete even if it is removed from the spec, so rely on its
-    // status.
+    // Fail on a request that was removed from the spec only if it has not started. A request that
+    // has started can still complete.
     if (phase.isBeforeStart() && !current.asksFor(request)) {
       throw requestRemoved("");
     }

@@ -10,20 +10,26 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 
-/** Reads and replaces the request of one stage at the API server. */
+/**
+ * Reads and replaces one stage's entry in a pipeline's {@code spec.replays}, through the Kubernetes
+ * API.
+ */
 record RequestClient(Resource<HamstringPipeline> pipeline, String stage) {
 
   /**
-   * The number of attempts after conflicts, which also occur because each status update changes the
-   * resource version.
+   * The maximum number of attempts to patch the pipeline. A patch fails with HTTP 409 (Conflict) if
+   * the resource version has changed since the read, which happens with every status update.
    */
   private static final int MAX_ATTEMPTS = 10;
 
-  /** Computes the stage's entry in {@code spec.replays}. It is called again after each conflict. */
+  /**
+   * Computes the stage's new entry in {@code spec.replays}. It is called again with a fresh
+   * snapshot if the pipeline changed before the patch was applied.
+   */
   @FunctionalInterface
   interface Edit {
 
-    /** Returns the new entry, or a missing node for none. */
+    /** Returns the new entry, or a missing node to remove the entry. */
     JsonNode entryFor(StageRequests current) throws IOException;
   }
 
@@ -35,7 +41,10 @@ record RequestClient(Resource<HamstringPipeline> pipeline, String stage) {
     return new StageRequests(resource, stage);
   }
 
-  /** Applies the edit with optimistic locking, and retries on conflict. */
+  /**
+   * Applies the edit with optimistic locking. If the pipeline was modified concurrently (HTTP 409),
+   * reads it again and retries.
+   */
   void update(Edit edit) throws IOException {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       var current = read();

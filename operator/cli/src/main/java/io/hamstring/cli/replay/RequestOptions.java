@@ -69,7 +69,10 @@ final class RequestOptions {
     return id != null;
   }
 
-  /** The request, checked as far as that is possible without its pipeline. */
+  /**
+   * Builds the replay request from the options. Validates everything that can be checked without
+   * reading the pipeline.
+   */
   ReplayRequest request(String stage) {
     var action = Action.ofId(actionName).orElseThrow(() -> invalid("--action must be " + ACTIONS));
     if (id != null && !id.matches("[A-Za-z0-9._-]{1,63}")) {
@@ -85,8 +88,8 @@ final class RequestOptions {
   }
 
   /**
-   * A dry run of the request. It gets a new ID, so that the result of an earlier dry run is not
-   * mistaken for its result.
+   * Returns a copy of the request that is marked as a dry run. The copy gets a new ID, so that it
+   * cannot be confused with an earlier dry run in the status.
    */
   static ReplayRequest dryRunOf(ReplayRequest request) {
     return new ReplayRequest(

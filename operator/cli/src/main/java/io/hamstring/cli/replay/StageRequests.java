@@ -98,8 +98,9 @@ record StageRequests(HamstringPipeline resource, String stage) {
   }
 
   /**
-   * Validates the spec with this request, as the operator would. Without the webhook, an invalid
-   * request would be accepted and block all other spec edits.
+   * Validates the spec as the operator would after this request is added. Without the admission
+   * webhook, Kubernetes would store an invalid request, which would then block all other spec
+   * edits.
    */
   List<String> problemsWith(ReplayRequest request) {
     var spec = (ObjectNode) resource.getSpec().toJson();

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  * Class data sharing (CDS) archives for the JVMs of a run, kept in the user's cache so that later
  * runs start faster. A run also works without them.
  *
- * @param folder chosen by {@code bin/hamstring} per package and JDK; null to disable the archives
+ * @param folder the directory of the archives, which {@code bin/hamstring} chooses per CLI package
+ *     and JDK; null to disable the archives
  */
 record ClassArchives(Path folder) {
 
@@ -46,9 +47,11 @@ record ClassArchives(Path folder) {
   }
 
   /**
-   * The options with which a JVM uses its archive, or prepares to write it.
+   * The JVM options for using the archive with this name. If the archive does not exist yet, the
+   * options prepare the JVM to write it.
    *
-   * @param mayWrite false for a JVM with the user's classes or agents
+   * @param mayWrite whether the JVM is allowed to write the archive; false if it loads the user's
+   *     classes or agents
    */
   List<String> jvmOptions(String name, boolean mayWrite) {
     if (isMissing(name)) {
@@ -64,7 +67,9 @@ record ClassArchives(Path folder) {
   }
 
   /**
-   * Makes running JVMs dump their archives in parallel, given their process IDs by archive name.
+   * Makes running JVMs write their archives, in parallel.
+   *
+   * @param pids the process ID of the JVM for each archive name
    */
   void write(Map<String, Long> pids) {
     try {

@@ -20,8 +20,8 @@ public final class CleanUp implements AutoCloseable {
   }
 
   /**
-   * Synchronized so that a second caller waits, and does not close resources that the action is
-   * still using.
+   * Runs the action unless it has already run or was cancelled. The method is synchronized so that
+   * a second caller waits, instead of closing resources that the action is still using.
    */
   private synchronized void runOnce() {
     if (isDue) {

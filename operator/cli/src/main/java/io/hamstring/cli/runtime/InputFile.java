@@ -14,7 +14,10 @@ record InputFile(String topic, Path path) {
 
   private static final Pattern WITH_TOPIC = Pattern.compile("([\\w.-]+)=(.+)");
 
-  /** Parses {@code TOPIC=FILE} or {@code FILE}. The name of an existing file may contain '='. */
+  /**
+   * Parses {@code TOPIC=FILE} or {@code FILE}. If the whole text is the path of an existing file,
+   * it is read as {@code FILE} even if it contains '='.
+   */
   static final class Converter implements ITypeConverter<InputFile> {
     @Override
     public InputFile convert(String text) {

@@ -26,7 +26,7 @@ public sealed interface Installation {
   /** The folder with the sample pipelines. */
   Path samples();
 
-  /** The text that describes the options of a run. */
+  /** The file with the help text of {@code hamstring run}. */
   Path runHelp();
 
   /** The folder with the files of a new project. */
@@ -100,9 +100,9 @@ public sealed interface Installation {
   }
 
   /**
-   * An unpacked package. It may belong to another user, so nothing is written to it.
+   * An unpacked CLI package. Nothing is written to its directory, which may belong to another user.
    *
-   * @param variables the user's environment
+   * @param variables the user's environment variables
    */
   record Unpacked(Path home, Map<String, String> variables) implements Installation {
 

@@ -60,7 +60,7 @@ final class LocalDatabase implements AutoCloseable {
     }
   }
 
-  /** Adds {@link #SECRET}. */
+  /** Adds the Secret {@link #SECRET}, which contains the database password. */
   void addSecret(ConfigEntries entries) {
     entries.put(Source.secret(SECRET), PASSWORD_KEY, password);
   }
@@ -106,7 +106,10 @@ final class LocalDatabase implements AutoCloseable {
     }
   }
 
-  /** The names as SQL identifiers, without the tables in which the stages store their offsets. */
+  /**
+   * The names of the user's tables, as SQL identifiers. The tables in which the stages store their
+   * offsets are excluded.
+   */
   private List<String> tableNames() {
     var query =
         """

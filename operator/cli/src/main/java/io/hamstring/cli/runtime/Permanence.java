@@ -3,16 +3,28 @@ package io.hamstring.cli.runtime;
 import io.hamstring.operator.symptom.ProblemReason;
 import java.time.Duration;
 
-/** Whether a local run can still succeed while the operator reports a problem. */
+/**
+ * Classifies a problem that the operator reports by whether it can clear without the user. A local
+ * run uses this to decide whether to fail or to keep waiting.
+ */
 enum Permanence {
-  /** Only a change to the code or the pipeline resolves the problem. */
+  /**
+   * Only a change to the code or the pipeline resolves the problem, so the run fails immediately.
+   */
   PERMANENT,
-  /** The problem usually requires a user's action, but a short outage can look the same. */
+  /**
+   * The problem usually requires a user's action, but a short outage can look the same. It
+   * therefore counts as permanent only after the run has made no progress for {@link
+   * #BLOCKED_TIMEOUT}.
+   */
   PERMANENT_WITHOUT_PROGRESS,
-  /** The problem can end by itself, or does not stop the processing. */
+  /** The problem can clear by itself, or does not stop the processing, so the run continues. */
   TEMPORARY;
 
-  /** Longer than a short outage of a service and the next attempt at a blocked record. */
+  /**
+   * How long a run with a {@link #PERMANENT_WITHOUT_PROGRESS} problem can make no progress before
+   * it fails. This covers a short outage of a service and the next retry of the blocked record.
+   */
   private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(75);
 
   static Permanence of(ProblemReason reason) {
@@ -112,7 +124,10 @@ enum Permanence {
     };
   }
 
-  /** Whether waiting is useless after this time without progress. */
+  /**
+   * Whether the run should fail because of this problem, given that it has made no progress for
+   * {@code idle}.
+   */
   boolean endsRunAfter(Duration idle) {
     return this == PERMANENT
         || this == PERMANENT_WITHOUT_PROGRESS && idle.compareTo(BLOCKED_TIMEOUT) > 0;

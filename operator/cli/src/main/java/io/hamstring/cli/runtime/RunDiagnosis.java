@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 final class RunDiagnosis {
 
   /**
-   * How long a container problem must persist to fail the start, because a new pod can briefly lack
-   * its ConfigMap.
+   * How long a container must be unable to start before the run fails. The delay is needed because
+   * a new pod can briefly lack its ConfigMap.
    */
   private static final Duration CONTAINER_TIMEOUT = Duration.ofSeconds(4);
 
@@ -42,7 +42,11 @@ final class RunDiagnosis {
     workers = new WorkerWaits(pipeline.client(), pipeline.namespace());
   }
 
-  /** Why the workers will never become ready, if known, given the time since the run started. */
+  /**
+   * Returns why the workers will never become ready; empty if no such cause is known.
+   *
+   * @param time the time since the run started
+   */
   Optional<String> ofStart(Duration time) {
     return workers.containers().stream()
         .filter(problem -> ageOf(problem, time).compareTo(CONTAINER_TIMEOUT) >= 0)
@@ -54,7 +58,8 @@ final class RunDiagnosis {
   }
 
   private boolean blocksStart(PipelineCondition condition, Duration time) {
-    // A pending replay request can be the remedy for a blocked partition.
+    // Count no blocked time while a replay request is pending, because the request may unblock the
+    // partition.
     var blocked =
         replays.haveEnded()
             ? ageOf(condition.reason + " since " + condition.lastTransitionTime, time)
@@ -67,7 +72,11 @@ final class RunDiagnosis {
     return time.minus(firstSeen.computeIfAbsent(problem, first -> time));
   }
 
-  /** Why the input will never be processed, if known, given the time without progress. */
+  /**
+   * Returns why the input will never be processed; empty if no such cause is known.
+   *
+   * @param idle how long the run has made no progress
+   */
   Optional<String> ofProcessing(Duration idle) {
     return permanentWait()
         .or(
@@ -76,7 +85,10 @@ final class RunDiagnosis {
                     found -> found.status.equals("True") && staysBlocked(found.reason, idle)));
   }
 
-  /** Whether waiting is useless while a condition with this reason is true. */
+  /**
+   * Whether a status condition with this reason should fail a run that has made no progress for
+   * {@code idle}.
+   */
   static boolean staysBlocked(String reason, Duration idle) {
     return Stream.of(ProblemReason.values())
         .filter(known -> known.id().equals(reason))

@@ -26,10 +26,11 @@ final class RunInput {
   private final List<String> notes = new ArrayList<>();
 
   /**
-   * A file that was read once without an error.
+   * An input file that has been read once without errors.
    *
-   * @param keepsOrder whether keyless records all go to one partition, which built-in stages do not
-   *     require
+   * @param keepsOrder whether all records without a key are sent to partition 0, which preserves
+   *     their order. True if a {@code custom} or {@code sql} stage reads the file's topic; the
+   *     other stage types do not need that order.
    */
   record CheckedFile(InputFile file, CheckedLog content, boolean keepsOrder) {}
 
@@ -105,9 +106,9 @@ final class RunInput {
   }
 
   /**
-   * The records of all files. Those of one topic keep their order. Topics are interleaved in
-   * proportion to their sizes, so that each receives records both before and after a worker is
-   * killed.
+   * The records of all files. The records of one topic keep their order. The topics are interleaved
+   * in proportion to their record counts, so that every topic still receives records after the run
+   * has killed a worker.
    */
   Stream<ProducerRecord<byte[], byte[]>> records() throws IOException {
     var opened = new ArrayList<Stream<ProducerRecord<byte[], byte[]>>>();
@@ -142,8 +143,8 @@ final class RunInput {
   }
 
   /**
-   * Checks up to {@code limit} records of each file, and reports the file and number of the first
-   * rejected record.
+   * Passes the first {@code limit} records of each file to {@code check}. If {@code check} rejects
+   * a record, throws an exception with the file name and the record number.
    */
   void check(Consumer<ProducerRecord<byte[], byte[]>> check, long limit) throws IOException {
     for (var topic : filesByTopic.entrySet()) {

@@ -20,8 +20,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /**
- * The checked files with the rows of lookup tables. A run writes them before it starts the
- * pipeline, so every input record sees them. They do not count as input.
+ * The validated {@code --input} files that contain the rows of lookup tables. A run writes these
+ * rows before it starts the pipeline, so they are visible when the first input record is processed.
+ * The rows do not count as input records.
  */
 final class TableInput {
 
@@ -85,7 +86,10 @@ final class TableInput {
     }
   }
 
-  /** Fails if a table could never be loaded from a broker that starts empty. */
+  /**
+   * Fails if a lookup table has neither an input file nor a stage that writes it. On a broker that
+   * starts empty, such a table could never be loaded.
+   */
   void requireAllTables() throws IOException {
     for (var table : settings.lookupTables()) {
       if (!filesByTopic.containsKey(table.topic())

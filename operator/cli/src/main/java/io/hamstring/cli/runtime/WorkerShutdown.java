@@ -14,8 +14,8 @@ import java.time.Duration;
 final class WorkerShutdown {
 
   /**
-   * How long to wait for the workers to stop, which exceeds the termination grace period of their
-   * pods.
+   * How long to wait for the workers to stop. This is longer than the termination grace period of
+   * their pods.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(75);
 

@@ -61,9 +61,10 @@ record DeployedStage(int ready, int wanted, Optional<Deployment> deployment) {
   }
 
   /**
-   * Whether the status reports different pod counts than the Deployment. A status written by the
-   * first release has no counts. With zero replicas, the desired count is not compared, because a
-   * stage that cannot wake up still reports one desired worker.
+   * Whether the stage's pod counts in the pipeline status differ from those of the Deployment.
+   * Returns false for a status written by Hamstring's first release, which has no counts. If the
+   * Deployment has zero replicas, only the ready counts are compared, because a stage that fails to
+   * scale up from zero still reports one desired worker.
    */
   boolean contradicts(StageStatus stage) {
     return stage.replicas != null

@@ -12,8 +12,9 @@ final class MessageLines {
   private MessageLines() {}
 
   /**
-   * Splits at the last semicolon, because a quoted error can contain semicolons too. Operator
-   * releases that write no runbook reference start the action at the first semicolon.
+   * Splits a message into lines. The recommended action starts after the last semicolon, because an
+   * error quoted in the cause can contain semicolons too. In messages without a runbook reference,
+   * which come from other operator releases, the action starts after the first semicolon.
    */
   static List<String> of(String message) {
     var parts = POINTER.split(message, 2);

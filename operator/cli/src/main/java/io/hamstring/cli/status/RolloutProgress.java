@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The progress of a pipeline's latest spec.
+ * The rollout progress of a pipeline's latest spec, for {@code hamstring status --wait}.
  *
- * @param outcome the result if the wait ended now
- * @param isFinal whether there is no reason to keep waiting
+ * @param outcome the result that the command would report if it stopped waiting now
+ * @param isFinal whether the command can stop waiting for this pipeline
  * @param state a word for the progress, such as {@code RollingOut}
  */
 record RolloutProgress(Outcome outcome, boolean isFinal, String state, String detail) {
 
-  /** The results of a wait, from best to worst. */
+  /** The results of {@code hamstring status --wait}, from best to worst. */
   enum Outcome {
     PROVEN(0),
     UNTESTED_ALLOWED(0),
@@ -61,7 +61,8 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
     var state = summary.id();
     return switch (summary) {
       case PAUSED -> new RolloutProgress(Outcome.UNFINISHED, true, state, message);
-      // A missing Secret does not stall the pipeline during its grace period.
+      // Fail only if the Stalled condition is true. A missing Secret blocks the rollout
+      // immediately, but sets Stalled only after a grace period.
       case BLOCKED ->
           conditions.isTrue(SummaryNames.STALLED)
               ? new RolloutProgress(Outcome.FAILED, true, state, message)
@@ -80,7 +81,10 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
     };
   }
 
-  /** The progress for a user who does not wait for trials that require input records. */
+  /**
+   * Applies {@code --allow-untested}: a version that is deployed but has not finished its canary
+   * trial counts as a final success.
+   */
   RolloutProgress allowingUntested() {
     return outcome == Outcome.UNTESTED
         ? new RolloutProgress(Outcome.UNTESTED_ALLOWED, true, state, detail)
@@ -88,8 +92,9 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
   }
 
   /**
-   * A key that changes whenever the progress deserves a new line of output. It covers the state,
-   * the untested stages, and the stages on trial during a rollout.
+   * A key for the current progress. A new line is printed whenever the key changes. The key changes
+   * with the state, with the stages on trial during a rollout, and with the stages that {@code
+   * --allow-untested} has accepted.
    */
   String milestoneIn(HamstringPipeline pipeline) {
     if (state.equals(RolloutSummary.ROLLING_OUT.id())) {
@@ -109,7 +114,11 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
     return new RolloutProgress(Outcome.UNFINISHED, false, state, detail);
   }
 
-  /** Records can wake a sleeping stage, but only the user can resume a suspended stage. */
+  /**
+   * The progress of a pipeline that is ready and runs the latest version. An untested result is
+   * final only if all unproven stages are suspended. Only the user can resume a suspended stage,
+   * whereas a stage that is scaled to zero starts when records arrive.
+   */
   private static RolloutProgress deployed(HamstringPipeline pipeline, RolloutSummary summary) {
     if (summary == RolloutSummary.PROVEN) {
       return new RolloutProgress(Outcome.PROVEN, true, summary.id(), "the rollout is complete");

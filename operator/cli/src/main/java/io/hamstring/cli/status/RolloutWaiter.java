@@ -23,16 +23,17 @@ import java.util.stream.Collectors;
 final class RolloutWaiter {
 
   /**
-   * The minimum wait. An annotation does not increment the generation, so the status looks current
-   * while it still describes the previous version.
+   * How long to wait before trusting the pipeline status. Changing an annotation does not increment
+   * {@code metadata.generation}, so the status can look current while it still describes the
+   * previous version.
    */
   private static final Duration REACTION_TIME = Duration.ofSeconds(5);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The poll interval grows by one second per this many pipelines, which limits the load on the API
-   * server because each poll reads all pipelines.
+   * The poll interval grows by one second for every this many pipelines. Each poll reads all
+   * pipelines, so this limits the load on the API server.
    */
   private static final int PIPELINES_PER_INTERVAL = 50;
 
@@ -42,11 +43,11 @@ final class RolloutWaiter {
   private final boolean allowsUntested;
   private final Map<String, String> printedStates = new HashMap<>();
 
-  /** The clock of a wait. */
+  /** Sleeps between polls, and measures the elapsed time. */
   @FunctionalInterface
   interface Timer {
 
-    /** Sleeps, and returns the time since the start of the wait. */
+    /** Sleeps, and returns the time since this timer was started. */
     Duration sleep(Duration duration) throws InterruptedException;
 
     static Timer start() {
@@ -70,7 +71,8 @@ final class RolloutWaiter {
   }
 
   /**
-   * Returns the worst outcome. The first failure ends the wait.
+   * Waits until the outcome of every pipeline is final, one rollout has failed, or the timeout has
+   * expired. Returns the worst outcome.
    *
    * @throws IOException if all of the pipelines were deleted
    */
@@ -123,8 +125,8 @@ final class RolloutWaiter {
   }
 
   /**
-   * Rereads the pipelines. They are matched by UID, because a recreated pipeline says nothing about
-   * the awaited change.
+   * Rereads the pipelines, and drops those that were deleted. They are matched by UID, because a
+   * pipeline that was recreated under the same name is not the one whose rollout is awaited.
    */
   private List<HamstringPipeline> refresh(List<HamstringPipeline> pipelines) {
     var current =
@@ -149,8 +151,8 @@ final class RolloutWaiter {
   }
 
   /**
-   * Warns about records that a stage drops as invalid. They do not fail a trial, so the outcome
-   * does not show them.
+   * Warns if a stage rejects records as invalid. Such records do not fail a canary trial, so the
+   * rollout's outcome does not reveal them.
    */
   private void printRejectedRecords(HamstringPipeline pipeline) {
     var conditions = new StatusConditions(pipeline.getStatus());

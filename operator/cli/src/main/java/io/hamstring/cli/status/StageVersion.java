@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The version in the Deployment of a stage, and what the operator knows about it.
+ * The version in a stage's Deployment, and the operator's rollout state for that stage.
  *
  * @param version the hash of the pod template
  */

@@ -178,8 +178,8 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   }
 
   /**
-   * The ready and desired worker counts, falling back to the text fields, which are all that the
-   * first release wrote.
+   * The ready and desired worker counts, as text. Falls back to the deprecated text fields of the
+   * status, because Hamstring's first release wrote no numeric counts.
    */
   @SuppressWarnings("deprecation")
   private static String workers(StageStatus stage) {
@@ -194,8 +194,8 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   }
 
   /**
-   * The active problems, worst first, and the summary conditions whose reason is not already
-   * listed.
+   * The conditions to show as problems, worst first. A summary condition such as {@code Ready} is
+   * omitted if an earlier entry already shows its reason.
    */
   private List<PipelineCondition> problems() {
     var candidates = new ArrayList<PipelineCondition>();
@@ -220,8 +220,8 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   }
 
   /**
-   * Expands a condition, which describes only the worst stage, into per-stage problems if the
-   * status lists several.
+   * If several stages have a problem of this condition's type, returns the problems of those
+   * stages. Otherwise returns the condition itself, which describes only the worst stage.
    */
   private Stream<PipelineCondition> perStage(PipelineCondition condition) {
     var ofStages =
@@ -242,16 +242,17 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     var heading = title(problem) + ", " + durationOf(problem);
     var parts = OTHER_STAGES.split(message, 2);
     var others = Stream.of(parts).skip(1);
-    // The message of Ready lists stages, and has no remedy.
+    // Do not split the message of the Ready condition, which lists stages and contains no
+    // recommended action.
     var first =
         problem.type.equals("Ready") ? Stream.of(parts[0]) : MessageLines.of(parts[0]).stream();
     return Stream.concat(Stream.of(heading), Stream.concat(first, others).map("  "::concat));
   }
 
   /**
-   * How long a problem has lasted. {@code lastTransitionTime} changes only with the status, and
-   * {@code Ready} and {@code Healthy} keep their status when the reason changes, so the duration of
-   * a rollout comes from {@code Progressing}.
+   * Describes how long a problem has lasted. For {@code Ready} and {@code Healthy}, {@code
+   * lastTransitionTime} does not change when only the reason changes. If their reason is a running
+   * rollout, its duration is therefore taken from the {@code Progressing} condition.
    */
   private String durationOf(PipelineCondition problem) {
     var age = age(problem.lastTransitionTime);

@@ -8,18 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log file that was read once, so that errors are found before anything is fed.
+ * A log file that was read once in advance, so that errors are found before any line is sent to
+ * Kafka.
  *
  * @param lines the number of lines that become records
  * @param notes what the user should know about the file
- * @param isDnsLog whether a collector reads it; only then are its lines converted
+ * @param isDnsLog whether a collector stage reads the file's lines; only then are they converted
  */
 public record CheckedLog(long lines, List<String> notes, boolean isDnsLog) {
 
   /**
    * Reads and checks a log file.
    *
-   * @param collectors the {@code config} of each collector; one of them must accept a line
+   * @param collectors the {@code config} of each collector stage; the file is invalid if none of
+   *     these collectors accepts any line
    * @throws IOException if the file is invalid; the message contains its path and the remedy
    */
   public static CheckedLog of(Path path, List<JsonNode> collectors) throws IOException {

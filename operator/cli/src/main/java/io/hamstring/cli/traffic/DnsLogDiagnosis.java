@@ -18,16 +18,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Parses the lines of a file as the pipeline's collectors will. If no line is accepted, the cause
- * is taken from the line that was closest to valid. Long logs are sampled. Not thread-safe.
+ * Checks a log file by parsing its lines as the pipeline's collector stages will. If no line is
+ * accepted, the reported problem is that of the line that came closest to being valid. In a long
+ * log, only a sample of the lines is checked. Not thread-safe.
  */
 final class DnsLogDiagnosis {
 
   private static final int EXCERPT_LENGTH = 100;
   private static final int MIN_CSV_COLUMNS = 5;
 
-  // After this many lines, and once a line was accepted, only every {@link #STEP}th line is
-  // checked. The step is a prime, because logs alternate between kinds of lines.
+  // The number of lines at the start of a file that are all checked. After them, only every {@link
+  // #STEP}th line is checked, provided that a line has been accepted. The step is a prime, because
+  // logs alternate between kinds of lines.
   private static final int ALWAYS_CHECKED = 20_000;
   private static final int STEP = 101;
 
@@ -37,8 +39,9 @@ final class DnsLogDiagnosis {
   private static final long MAX_REFUSED_BYTES = 16 << 20;
 
   /**
-   * Multiplies both limits for a recognized log format, which can contain many other events before
-   * the first DNS response.
+   * The factor by which {@link #MAX_REFUSED_LINES} and {@link #MAX_REFUSED_BYTES} are raised if the
+   * log's format is recognized. Such a log can contain many other events before its first DNS
+   * response.
    */
   private static final int FACTOR_OF_KNOWN_PROGRAM = 20;
 
@@ -64,8 +67,8 @@ final class DnsLogDiagnosis {
           + " collector";
 
   /**
-   * Remedies for a log without DNS responses, keyed by a substring of the reason why a line was
-   * ignored.
+   * Remedies for a log without DNS responses. Each key is matched as a substring against {@code
+   * LogLine.ignoredBecause()}.
    */
   private static final Map<String, String> WITHOUT_RESPONSES =
       Map.of(
@@ -169,8 +172,8 @@ final class DnsLogDiagnosis {
 
   private LogLine read(Collector collector, byte[] bytes) {
     var line = collector.reader.read(bytes, now);
-    // Pair dnsmasq replies with their queries only until sampling starts, because a sample lacks
-    // the matching queries.
+    // Pair dnsmasq replies with their queries only while every line is checked. Once lines are
+    // sampled, the matching queries are missing.
     return lines <= ALWAYS_CHECKED ? collector.exchanges.complete(line, lines) : line;
   }
 
@@ -239,7 +242,7 @@ final class DnsLogDiagnosis {
 
   private static Refusal ofFields(long number, LogLine line, String text, String rule) {
     if (!line.isQuery()) {
-      // The client address field also appears in Zeek's non-DNS logs.
+      // A line with Zeek's client address field but no query comes from one of Zeek's non-DNS logs.
       return text.contains(LogLine.ZEEK_SRC_IP)
           ? new Refusal(Progress.OTHER_RECORD, "has no DNS queries; " + FORMATS)
           : new Refusal(Progress.OTHER_RECORD, unknownFormat(number, text));

@@ -33,7 +33,10 @@ final class GzipInput extends GZIPInputStream {
     buffered = packed.getCount();
   }
 
-  /** How many bytes follow the gzip data; 0 before its end. The superclass ignores them. */
+  /**
+   * The number of bytes in the file after the end of the gzip data, which {@link GZIPInputStream}
+   * silently ignores. Returns 0 until that end is reached.
+   */
   long trailingBytes() {
     return trailingBytes;
   }

@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 
 /**
- * A text file as UTF-8. Its content decides whether it is gzipped, not its name.
+ * Reads a text file as UTF-8. Gzip compression is detected from the file's content, not from its
+ * name.
  *
- * @param gzip the stream below {@code bytes}, if the file is gzipped
+ * @param gzip the decompressing stream from which {@code bytes} reads; empty if the file is not
+ *     gzipped
  */
 record TextFileInput(InputStream bytes, Optional<GzipInput> gzip) {
 
@@ -108,7 +110,10 @@ record TextFileInput(InputStream bytes, Optional<GzipInput> gzip) {
     return gzip.map(GzipInput::trailingBytes).orElse(0L);
   }
 
-  /** Whether a line is the start of an appended file that is gzipped or in UTF-16. */
+  /**
+   * Whether a line starts like a gzipped or UTF-16 file, which suggests that such a file was
+   * appended to the log.
+   */
   static boolean beginsOtherFile(byte[] line) {
     return GZIP.equals(HexFormat.of().formatHex(line, 0, Math.min(2, line.length)))
         || !TextEncoding.of(line).equals(UTF_8);

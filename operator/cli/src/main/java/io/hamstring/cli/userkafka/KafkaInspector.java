@@ -61,7 +61,10 @@ final class KafkaInspector implements AutoCloseable {
             "default.api.timeout.ms", TIMEOUT_MILLIS));
   }
 
-  /** Replaces the client, because a stale coordinator can report a group in use as empty. */
+  /**
+   * Replaces the admin client with one that avoids brokers that are cut off from the controller. As
+   * a group coordinator, such a broker can report a group as empty although it is in use.
+   */
   void bypassStaleBrokers() throws IOException {
     try {
       var current = CurrentBrokers.connect(clientSettings());

@@ -21,7 +21,8 @@ import org.apache.kafka.common.TopicPartition;
  * run.
  *
  * @param fedTopics the topics to which the run writes the records of input files
- * @param confirmedGroups the groups that the run is allowed to use even if others use them
+ * @param confirmedGroups the consumer groups from {@code --confirm-group}, which the run is allowed
+ *     to use even if other applications use them
  */
 record KafkaUsage(
     Pipeline pipeline,
@@ -159,8 +160,9 @@ record KafkaUsage(
   }
 
   /**
-   * Warnings for output topics that already contain records although the stage's group is new, so
-   * another application must have written them.
+   * Warns about each output or dead-letter topic of a new stage that already contains records. A
+   * stage is new if its group has no committed offsets, so another application must have written
+   * those records.
    */
   private List<String> usedOutputs(PipelineStage stage) {
     if (!group(stage).offsets().isEmpty()) {
@@ -211,8 +213,9 @@ record KafkaUsage(
   }
 
   /**
-   * Refusals for intermediate topics that contain records but have no offsets in the stage's group.
-   * Their names do not include the pipeline name, so the records may belong to another pipeline.
+   * Returns a reason to refuse the run for each intermediate topic that the stage reads, if the
+   * topic contains records but the stage's group has no offsets for it. The names of intermediate
+   * topics do not include the pipeline name, so the records may belong to another pipeline.
    */
   private List<String> oldRecordsBetweenStages(PipelineStage stage) {
     var known = group(stage).offsets().keySet().stream().map(TopicPartition::topic).toList();

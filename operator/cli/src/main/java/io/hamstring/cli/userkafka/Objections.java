@@ -4,16 +4,22 @@ import io.hamstring.contract.PrintableText;
 import java.util.List;
 
 /**
- * The reasons against a run on the user's Kafka.
+ * The problems found before a local run starts on the user's own Kafka cluster.
  *
- * @param refusals why the run must not start
- * @param warnings the topics in which the run's results may mix with those of another pipeline
- * @param groupsToConfirm the unconfirmed groups of the stages that may disturb another pipeline
+ * @param refusals the reasons why the run must not start
+ * @param warnings a message for each topic in which the run's output may mix with that of another
+ *     pipeline
+ * @param groupsToConfirm the consumer groups that the user still has to confirm with {@code
+ *     --confirm-group}. A group is listed if its stage may interfere with another pipeline, because
+ *     the group or the stage's topics seem to be in use.
  */
 public record Objections(
     List<String> refusals, List<String> warnings, List<String> groupsToConfirm) {
 
-  /** The ways to continue, the safest first; empty if no group needs a confirmation. */
+  /**
+   * Suggestions for how the user can proceed, the safest first; empty if no consumer group requires
+   * confirmation.
+   */
   public List<String> advice() {
     if (groupsToConfirm.isEmpty()) {
       return List.of();

@@ -11,9 +11,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Stores on this machine the offsets at which a run left each group. Kafka cannot show who
- * committed them, because the same pipeline on Kubernetes commits the same kind of offsets to the
- * same groups.
+ * Stores, in local files, each consumer group's committed offsets at the end of a run. A later run
+ * compares them with the offsets in Kafka to tell whether anyone else has used the group. Kafka
+ * itself cannot show this, because the same pipeline on Kubernetes commits the same kind of offsets
+ * to the same groups.
  */
 record OwnOffsets(Path folder, String clusterId) {
 

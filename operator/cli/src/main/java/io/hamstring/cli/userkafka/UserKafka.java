@@ -80,11 +80,11 @@ public final class UserKafka implements AutoCloseable {
   }
 
   /**
-   * Looks at the groups and topics, before anything is changed. Call it once, before the methods
-   * below.
+   * Reads the pipeline's groups and topics before the run changes anything, and returns the
+   * problems found. Call it once, before {@link #start} and {@link #rememberOffsets}.
    *
-   * @param memory the folder in which runs remember their offsets
-   * @param out gets a line for each group and topic that the run will use
+   * @param memory the directory in which runs store their final offsets
+   * @param out receives a line for each group and topic that the run will use
    */
   public Objections inspect(
       Path memory,
@@ -133,7 +133,8 @@ public final class UserKafka implements AutoCloseable {
         Thread.sleep(LEAVE_INTERVAL.toMillis());
         group = inspector.group(name);
       }
-      // If other members remain, the offsets are not this run's alone.
+      // Store the offsets only if the group is empty. Otherwise another application may have
+      // committed some of them.
       if (group.members().isEmpty()) {
         ownOffsets.remember(name, group.offsets());
       }

@@ -23,7 +23,7 @@ public final class ConfigEntries {
     return entries;
   }
 
-  /** Sets one entry, and keeps the others of its object. */
+  /** Sets one key of a Secret or ConfigMap, and keeps its other keys. */
   public void put(Source source, String key, String value) {
     bySource.computeIfAbsent(source, first -> new TreeMap<>()).put(key, value.getBytes(UTF_8));
   }

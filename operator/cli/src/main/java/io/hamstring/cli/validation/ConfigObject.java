@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A Secret or ConfigMap in a file. Its messages never contain a value. */
+/**
+ * A Secret or ConfigMap in a YAML file. The problems reported for it never quote the value of an
+ * entry.
+ */
 public record ConfigObject(Kind kind, YamlDocument document) {
 
   private static final String KEY = "(?!\\.$|\\.\\.)[-\\w.]{1,253}";
@@ -26,7 +29,7 @@ public record ConfigObject(Kind kind, YamlDocument document) {
     var objects = new ArrayList<ConfigObject>();
     for (var document : documents) {
       var content = document.content();
-      // Other API groups can have kinds of the same name.
+      // Skip objects of other API groups, which can also have a kind named Secret or ConfigMap.
       if (!content.has("sops") && !content.path("apiVersion").asText().contains(".")) {
         for (var kind : Kind.values()) {
           if (nameOf(kind).equalsIgnoreCase(content.path("kind").asText())) {
@@ -69,7 +72,10 @@ public record ConfigObject(Kind kind, YamlDocument document) {
     return entries;
   }
 
-  /** Why the API server would reject it. Each text begins with the file and the line. */
+  /**
+   * The reasons why the API server would reject this object. Each text begins with the file name
+   * and the line number.
+   */
   public List<String> problems(String file) {
     var content = document.content();
     var problems = new ArrayList<>(ResourceValidator.metadataProblems(content.path("metadata")));

@@ -44,7 +44,10 @@ final class ContainerResources {
 
   private ContainerResources() {}
 
-  /** Checks only the values set in the spec, because the operator's defaults yield to them. */
+  /**
+   * Warns about invalid resource requests and limits. Only the values set in the spec are checked,
+   * because the operator's defaults never override them.
+   */
   static List<SpecProblem> warnings(JsonNode validSpec) {
     var spec = new Field("spec", validSpec);
     var common = spec.child("template");

@@ -28,8 +28,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Checks pipelines as the API server and the operator will, except for what only a cluster knows,
- * such as which Secrets exist. It compares each pipeline with those that it checked before.
+ * Validates pipelines with the rules of the API server and the operator. Checks that require a
+ * cluster, such as whether a Secret exists, are skipped. A pipeline is also checked for name
+ * conflicts with the pipelines that this instance has checked before.
  */
 public final class PipelineChecker {
 
@@ -41,7 +42,8 @@ public final class PipelineChecker {
   private final UnaryOperator<SpecResolution> policy;
 
   /**
-   * The owning pipeline of each consumer group, topic or Deployment that pipelines must not share.
+   * Maps each consumer group, topic or Deployment that pipelines must not share to the first
+   * pipeline that uses it.
    */
   private final Map<String, String> owners = new HashMap<>();
 
@@ -68,14 +70,15 @@ public final class PipelineChecker {
   /**
    * Checks a document of the kind HamstringPipeline.
    *
-   * @param objects valid Secrets and ConfigMaps; if the pipeline refers to one of them, that must
-   *     have the key
+   * @param objects valid Secrets and ConfigMaps; if the pipeline refers to a key of one of these
+   *     objects, that key must exist
    */
   public Findings check(String file, YamlDocument document, List<ConfigObject> objects) {
     var problems = crd.problems((ObjectNode) document.content());
     var warnings = List.<SpecProblem>of();
-    // Also run the operator's checks if only the CRD's spec-level rules failed, because those rules
-    // do not identify a field.
+    // Run the operator's checks if the CRD found no problem, or only problems with the spec as a
+    // whole. For the latter, the operator's checks can identify the field, which the CRD's rules
+    // cannot.
     if (problems.stream().allMatch(problem -> problem.field().equals(SpecField.at("spec")))
         && document.content().path("spec").isObject()) {
       var resolution = resolve(document.content());
@@ -112,8 +115,8 @@ public final class PipelineChecker {
   }
 
   /**
-   * Warns about an input topic that has the name of another stage, unless some stage writes that
-   * topic.
+   * Warns if an entry of {@code inputs.topics} is the name of another stage, which suggests that
+   * {@code inputs.stages} was meant. There is no warning if a stage writes a topic of that name.
    */
   private static List<SpecProblem> stagesNamedAsTopics(JsonNode stages) {
     var names = new HashSet<String>();
@@ -122,7 +125,8 @@ public final class PipelineChecker {
       stage.at("/outputs/topics").forEach(topic -> names.remove(topic.asText()));
       names.remove(stage.at("/onPoison/deadLetterTopic").asText());
     }
-    // If a stage reads a topic with its own name, that name really is a topic.
+    // Do not warn about the name of a stage that reads a topic of the same name, because that topic
+    // evidently exists.
     stages
         .valueStream()
         .filter(
@@ -187,7 +191,10 @@ public final class PipelineChecker {
             file, lineOf(problem.field(), document), severity, PrintableText.of(problem.message()));
   }
 
-  /** A stage that the operator adds implicitly is reported at the start of the document. */
+  /**
+   * The line number of a field. For a stage that the operator adds implicitly, this is the first
+   * line of the document.
+   */
   private static int lineOf(SpecField field, YamlDocument document) {
     if (field.stage() == null) {
       return document.lineOf(field.path());

@@ -7,7 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds values in the settings of pods that are accepted, but may not mean what they seem to. */
+/**
+ * Finds values in a pipeline's pod settings that are valid but probably not what the user meant.
+ */
 final class PodValues {
 
   private static final Pattern SIZE =
@@ -15,8 +17,9 @@ final class PodValues {
   private static final Pattern VARIABLE = Pattern.compile("\\.env\\[\\d+]\\.value$");
 
   /**
-   * A size with the {@code m} suffix and at most six integer digits. A longer number is probably a
-   * real size that a tool wrote in thousandths of a byte.
+   * Matches a size with the {@code m} (milli) suffix and at most six integer digits, which is
+   * probably a typo for {@code Mi}. A longer number is probably a correct size that a tool wrote in
+   * thousandths of a byte.
    */
   private static final Pattern THOUSANDTHS = Pattern.compile("\\d{1,6}(?:\\.\\d+)?m");
 
@@ -41,8 +44,8 @@ final class PodValues {
   }
 
   /**
-   * Warns about unquoted environment values, which the operator converts to text only after YAML
-   * has parsed 1.10 as 1.1 or 010 as 8.
+   * Warns about environment variable values that are not quoted. YAML parses 1.10 as 1.1 and 010 as
+   * 8 before the operator converts the value to text.
    */
   static List<SpecProblem> warnings(JsonNode spec) {
     return fields(spec, "spec")

@@ -143,8 +143,8 @@ public final class ValidateCommand implements Callable<Integer> {
   }
 
   /**
-   * Also matches by API group, so that a pipeline with a misspelled kind is reported rather than
-   * skipped.
+   * Whether an object has the pipeline's kind or API group. Matching the API group ensures that a
+   * pipeline with a misspelled kind is reported rather than skipped.
    */
   private static boolean isMeantAsPipeline(JsonNode object) {
     return object.path("apiVersion").asText().startsWith("hamstring.io/")

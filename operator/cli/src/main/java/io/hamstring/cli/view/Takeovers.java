@@ -23,7 +23,8 @@ public final class Takeovers {
   /** Remembers the partitions of a pod that was just killed. */
   public void killed(String stage, String pod) {
     var owned = page.owners(stage);
-    // After a restart, a worker's name is its pod name followed by a start number.
+    // Keep only the partitions of the killed pod. After a restart, a worker's name is its pod name
+    // followed by a start number.
     owned.values().removeIf(worker -> !worker.equals(pod) && !worker.startsWith(pod + " "));
     if (!owned.isEmpty()) {
       pending.add(new Kill(stage, pod, owned));

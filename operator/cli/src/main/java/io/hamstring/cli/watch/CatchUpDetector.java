@@ -8,9 +8,11 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Detects when the records that were in the input at the first snapshot have passed all stages,
- * also while other producers write more. It works in rounds: each waits until the stages have
- * reached the ends that their inputs had when the round began. Not thread-safe.
+ * Detects when all stages have processed the records that were in the input topics at the first
+ * snapshot. This works even while other producers keep writing.
+ *
+ * <p>The detector works in rounds. A round begins by recording the end offsets of every stage's
+ * input topics, and ends when all stages have committed those offsets. Not thread-safe.
  */
 public final class CatchUpDetector {
 

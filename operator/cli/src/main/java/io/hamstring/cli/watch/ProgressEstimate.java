@@ -18,17 +18,23 @@ public record ProgressEstimate(double share) {
   private static final Duration MIN_ELAPSED = Duration.ofMinutes(1);
 
   /**
-   * No remaining time is shown below this share, because most of the work so far may be in records
-   * that are still between stages.
+   * The progress, from 0 to 1, below which no remaining time is shown. Early in a run, most of the
+   * work may have gone into records that are still between stages, which the estimate does not
+   * count.
    */
   private static final double MIN_SHARE_FOR_TIME = 0.25;
 
-  /** Estimates the progress when the share {@code fed} of the input is in Kafka. */
+  /**
+   * Estimates the progress from the stages' committed offsets and lag.
+   *
+   * @param fed the fraction of the input that has been written to Kafka, from 0 to 1
+   */
   public static ProgressEstimate of(
       PipelineProgressSnapshot snapshot, List<Stage> stages, double fed) {
     var shareOfTopic = new HashMap<String, Double>();
     double least = fed;
-    // The stages may be listed in any order, so each round carries the shares one stage further.
+    // Repeat once per stage, because the stages may be listed in any order. Each pass propagates
+    // the progress at least one stage downstream.
     for (int round = 0; round < stages.size(); round++) {
       for (var stage : stages) {
         double arrived =
@@ -53,7 +59,10 @@ public record ProgressEstimate(double share) {
     return lag == 0 ? 1 : committed / (committed + lag);
   }
 
-  /** The share and the time left; empty while there is no basis for it, and at the end. */
+  /**
+   * The percentage done and the estimated remaining time, as text. Empty during the first minute,
+   * before any progress, and once the run is complete.
+   */
   public Optional<String> describe(Duration elapsed) {
     if (elapsed.compareTo(MIN_ELAPSED) < 0 || share <= 0 || share >= 1) {
       return Optional.empty();

@@ -54,8 +54,9 @@ public final class ReplayProgress {
   }
 
   /**
-   * Moves the run's start past the records that the requests reprocessed or skipped, which the
-   * audit would count as duplicated or lost.
+   * Returns {@code start} with each stage's start offsets moved past the records that replay
+   * requests reprocessed or skipped. The audit would otherwise count those records as duplicated or
+   * lost.
    */
   public RunStart after(RunStart start) {
     var positions = new HashMap<>(start.positions());

@@ -5,9 +5,10 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Where a run begins in topics that already have records. It begins at 0 in all other partitions.
+ * The offsets at which a run begins in topics that already contain records. For any partition that
+ * is not listed, the offset is 0.
  *
- * @param ends the end of each partition before the run wrote anything
+ * @param ends the end offset of each partition before the run wrote anything
  * @param positions the first offset that each stage reads, by stage and partition
  */
 public record RunStart(

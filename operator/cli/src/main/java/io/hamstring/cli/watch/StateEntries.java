@@ -29,7 +29,10 @@ public final class StateEntries {
   private final Predicate<byte[]> isWanted;
   private final SortedMap<EntryKey, byte[]> entries = new TreeMap<>(ORDER);
 
-  /** Each input partition has a store of its own, so a key can occur several times. */
+  /**
+   * Identifies a state entry. The same key can occur several times, because each input partition
+   * has its own store.
+   */
   private record EntryKey(byte[] key, String input, int partition) {}
 
   /** Receives JSON lines. */

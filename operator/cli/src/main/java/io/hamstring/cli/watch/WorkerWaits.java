@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads from the pods of a local run what their workers are waiting for and warn about, before the
- * operator reports it.
+ * Reads the problems and warnings of a local run directly from its pods and workers, so that they
+ * are known before the operator reports them.
  */
 public record WorkerWaits(KubernetesClient client, String namespace) {
 
@@ -97,9 +97,11 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
   }
 
   /**
-   * A line for each wait that only a change of the code or of the pipeline can end.
+   * A line for each problem that blocks a worker until the user changes the stage's code or the
+   * pipeline.
    *
-   * @param processorOf looks up a stage by name; called only if the stage is waiting
+   * @param processorOf returns the kind of processor for a stage name; called only if a worker of
+   *     that stage reports a problem
    */
   public List<String> permanentWaits(Function<String, ProcessorKind> processorOf) {
     return pods()
@@ -138,7 +140,7 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         pod.getStatus().getContainerStatuses().stream());
   }
 
-  /** Lines for the first partitions of each worker that cannot continue. */
+  /** A line for each blocked partition, limited to two per worker. */
   public List<String> partitions() {
     return pods()
         .flatMap(
