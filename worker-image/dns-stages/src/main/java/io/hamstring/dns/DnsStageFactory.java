@@ -41,7 +41,10 @@ import java.util.stream.Stream;
 /** Creates the processor of one DNS stage, and collects all problems of its settings. */
 final class DnsStageFactory {
 
-  /** These stage types read the same batch format, so a pipeline can omit some of them. */
+  /**
+   * The stage types that read batches of log lines. They all read the same format, so a pipeline
+   * can omit some of them.
+   */
   private static final StageType[] BATCH_READERS = {PREFILTER, INSPECTOR, DETECTOR, CUSTOM};
 
   // HAMSTRING's names for the detectors of generated names and of DNS tunnels.
@@ -153,7 +156,10 @@ final class DnsStageFactory {
         new AlertDeliveryProcessor(settings, environment.clock(), environment.secretsFolder());
   }
 
-  /** Adds a problem if there is no output, or if a stage of another type reads an output. */
+  /**
+   * Adds a problem if the stage has no output topic, or if an output is read by a stage whose type
+   * is not in {@code types}.
+   */
   private void requireReaders(StageType... types) {
     var type = stage.type().id();
     var names = Stream.of(types).map(StageType::id).collect(Collectors.joining(" or "));

@@ -77,8 +77,9 @@ record AllowList(List<Subnet> clients, DomainSet domains) {
   }
 
   /**
-   * The finding without its allowed domains. Empty if its client is allowed, or if most of its
-   * names are, because the remaining names alone are not suspicious.
+   * Removes the allowed domains and their names from a finding. Returns empty if the finding's
+   * client is allowed. Also returns empty if more than half of its names are allowed, because the
+   * remaining names alone are not suspicious.
    */
   Optional<Finding> withoutAllowed(Finding finding) {
     if (clients.isEmpty() && domains.isEmpty()) {

@@ -39,8 +39,8 @@ record AllowListFilter(AllowList allowList, AlertForwardingProcessor forwarder)
   }
 
   /**
-   * Whether the allow-list covers an alert. Alerts from other programs contain no finding, so only
-   * their client is checked.
+   * Whether the allow-list covers an alert. For an alert from another program, which cannot be
+   * parsed as a {@link Finding}, only the client address is checked.
    */
   private boolean isAllowed(JsonNode alert) {
     return Finding.of(alert)

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The cause of an HTTP 400 response, derived from its body. Receivers use this status both for an
- * invalid alert and for their own problems.
+ * The cause of a webhook's HTTP 400 response, derived from the response body. Receivers use this
+ * status both for an invalid alert and for their own problems.
  *
- * @param remedy empty if the alert is at fault
+ * @param remedy what the user should correct; empty if the alert is at fault
  */
 record BadRequest(Fault fault, String remedy) {
 
@@ -36,8 +36,8 @@ record BadRequest(Fault fault, String remedy) {
       Set.of("document_parsing_exception", "mapper_parsing_exception");
 
   /**
-   * Identifies a parse error caused by a value in the alert. Other parse errors concern the index,
-   * such as its field limit or a missing timestamp.
+   * The text in an Elasticsearch parse error that shows that a value in the alert is at fault.
+   * Other parse errors concern the index, such as its field limit or a missing timestamp.
    */
   private static final String ELASTIC_BAD_VALUE = "failed to parse field [";
 

@@ -16,7 +16,7 @@ final class ChatMessage {
 
   private static final int MAX_NAMES = 3;
 
-  /** Slack advises against longer messages. */
+  /** The length at which a message is truncated. Slack advises against longer messages. */
   private static final int MAX_LENGTH = 4_000;
 
   /**

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * An ongoing alert in the state store, with the totals of all its findings.
  *
  * @param unwritten the latest finding, if no alert update has reported it yet
- * @param retention the quiet period
+ * @param retention the quiet period: how long the alert stays ongoing without a new finding
  */
 record StoredAlert(
     OngoingAlert alert,
@@ -33,8 +33,9 @@ record StoredAlert(
   private static final int MAX_NAMES = 10;
 
   /**
-   * A finding with more characters is written immediately instead of being stored, because it would
-   * approach Kafka's size limit for a changelog record.
+   * The maximum size of a finding that is kept in the state store for a later alert update. A
+   * larger finding is reported immediately, because storing it would approach Kafka's size limit
+   * for a changelog record.
    */
   private static final int MAX_STORED_CHARACTERS = 200_000;
 
@@ -42,8 +43,8 @@ record StoredAlert(
    * The totals across all findings of an alert.
    *
    * @param distinct the number of distinct name hashes
-   * @param largest the highest name count of a single finding, needed because detectors of earlier
-   *     releases send no hashes
+   * @param largest the highest name count of a single finding. It is a lower bound for the total,
+   *     needed because detectors of earlier releases send no hashes.
    * @param recent the most recent name hashes, kept so that each name is counted once
    * @param domains the domains of the alert's tunnel findings
    */
@@ -52,8 +53,9 @@ record StoredAlert(
     static final Totals NONE = new Totals(0, 0, List.of(), List.of());
 
     /**
-     * The number of hashes kept, which exceeds the new plus the repeated lines in a collector's
-     * default batch.
+     * The maximum number of hashes in {@code recent}. It exceeds the number of lines in a
+     * collector's default batch, including the lines that the collector repeats from earlier
+     * batches.
      */
     private static final int MAX_RECENT = 4_096;
 
@@ -139,7 +141,10 @@ record StoredAlert(
     unwritten.ifPresent(finding -> finding.writeTo(out));
   }
 
-  /** The alert with another finding, which is not written yet. */
+  /**
+   * Returns a copy that includes another finding. If the finding changes the alert, it is kept in
+   * {@code unwritten} until the next alert update.
+   */
   StoredAlert plus(Finding finding) {
     var more = totals.plus(finding);
     var longer = alert.with(finding, retention);
@@ -172,7 +177,7 @@ record StoredAlert(
         > MAX_STORED_CHARACTERS;
   }
 
-  /** The alert after an update. */
+  /** Returns the state after an alert update has been written, in which no finding is pending. */
   StoredAlert updated() {
     return new StoredAlert(
         alert.updated(totals.names()), totals, timer, Optional.empty(), retention);
@@ -182,12 +187,17 @@ record StoredAlert(
     return new StoredAlert(alert, totals, timer.firedAt(time), unwritten, retention);
   }
 
-  /** The log time at which the pending finding must be written; never if there is none. */
+  /**
+   * The log time at which the {@code unwritten} finding must be reported; {@link Deadlines#NEVER}
+   * if there is no such finding.
+   */
   long deadline() {
     return unwritten.isPresent() ? timer.deadline(retention) : Deadlines.NEVER;
   }
 
-  /** A finding with the counts and the times of the whole alert. */
+  /**
+   * Returns a copy of {@code latest} with the name count, domains and time span of the whole alert.
+   */
   Finding summary(Finding latest) {
     var domains = totals.domains.isEmpty() ? latest.domains() : totals.domains;
     return latest.withTotals(domains, totals.names(), alert.firstQuery(), alert.lastQuery());

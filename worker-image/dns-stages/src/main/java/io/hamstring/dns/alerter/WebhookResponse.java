@@ -60,7 +60,10 @@ record WebhookResponse(int status, HttpHeaders headers, String body) {
     };
   }
 
-  /** What to correct if the response does not reject the alert. */
+  /**
+   * What the user should correct, if the response points to a problem of the receiver or the
+   * webhook settings rather than of the alert.
+   */
   Optional<String> remedy(AlertFormat format) {
     return switch (status) {
       case 400 -> Optional.of(BadRequest.of(body, format).remedy());

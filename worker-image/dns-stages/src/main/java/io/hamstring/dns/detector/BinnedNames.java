@@ -16,8 +16,9 @@ final class BinnedNames {
   private record Name(int hash, int bin) {}
 
   /**
-   * Returns a query for each counted name, in time order. The query's content hash is the {@link
-   * String#hashCode()} of the name without its domain, where version 1 stored that hash.
+   * Reads a version 1 value, and returns one query for each counted name, in time order. Version 1
+   * stored the {@link String#hashCode()} of a name without its domain. Where that hash is
+   * available, it becomes the query's name and content hash.
    */
   static List<WeighedQuery> read(ValueReader in) {
     var bins = in.getList(reader -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));

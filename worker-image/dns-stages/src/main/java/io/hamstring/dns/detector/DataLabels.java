@@ -19,7 +19,7 @@ final class DataLabels {
    */
   static final int MAX_HOST_LABEL = 40;
 
-  /** Short labels in a row are judged together if they have this many characters. */
+  /** The minimum total length at which consecutive short labels are evaluated as one string. */
   private static final int MIN_JOINED = 8;
 
   private static final int MANY_SHORT_LABELS = 5;
@@ -102,7 +102,10 @@ final class DataLabels {
         .isPresent();
   }
 
-  /** The labels that look like encoded data, alone or with their short neighbors, without dots. */
+  /**
+   * Concatenates the labels that look like encoded data, without dots. Consecutive short labels are
+   * evaluated together.
+   */
   String encoded() {
     var encoded = new StringBuilder();
     int start = 0;
@@ -122,7 +125,10 @@ final class DataLabels {
     return encoded.toString();
   }
 
-  /** Whether the first label is too short to judge, but unlike a word or a numbered host. */
+  /**
+   * Whether the first label is shorter than {@link #MIN_LABEL}, but looks like a code such as 4f1c
+   * rather than a word or a numbered host.
+   */
   boolean beginsWithShortCode() {
     if (labels.isEmpty() || labels.get(0).length() >= MIN_LABEL) {
       return false;
@@ -154,7 +160,8 @@ final class DataLabels {
     if (joined.length() < MIN_JOINED) {
       return false;
     }
-    // Hosts such as db01.fra1.prod have few labels, with digits only at their ends.
+    // Exclude ordinary host names such as db01.fra1.prod, which have few labels, with digits only
+    // at the end of a label.
     boolean isUnlikeHost =
         shortLabels.size() >= MANY_SHORT_LABELS
             || shortLabels.stream().anyMatch(DataLabels::hasLetterAfterDigit)
@@ -162,7 +169,10 @@ final class DataLabels {
     return HEX.matchesAllOf(joined) || isUnlikeHost && model.looksEncoded(joined);
   }
 
-  /** Whether it is a short word or abbreviation with a number, such as node17 or srv-042. */
+  /**
+   * Whether a label is a short word or abbreviation followed by a number, such as node17 or
+   * srv-042.
+   */
   private static boolean isNumberedHost(String label) {
     var stem = DIGIT.trimTrailingFrom(label);
     int digits = label.length() - stem.length();

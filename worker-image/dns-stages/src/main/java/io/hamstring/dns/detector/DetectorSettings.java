@@ -35,7 +35,7 @@ public record DetectorSettings(
         limit);
   }
 
-  /** The default lateness, and no domains of the user. */
+  /** Settings with the default allowed lateness and no ignored domains. */
   static DetectorSettings of(double threshold, DomainSet lookupDomains, StateLimit limit) {
     return new DetectorSettings(
         threshold, DEFAULT_LATENESS, DomainSet.of(List.of()), lookupDomains, limit);

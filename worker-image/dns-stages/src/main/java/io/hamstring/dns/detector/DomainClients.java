@@ -57,8 +57,8 @@ final class DomainClients implements StateValue {
   }
 
   /**
-   * Domains with more clients are evicted later, because forgetting that many clients use a domain
-   * would cause false alerts.
+   * The eviction priority, which grows with the number of clients. Forgetting that many clients use
+   * a domain would cause false alerts.
    */
   @Override
   public double priority() {

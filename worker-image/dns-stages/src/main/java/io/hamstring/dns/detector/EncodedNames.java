@@ -21,30 +21,32 @@ final class EncodedNames implements StateValue {
   static final int MAX_QUERIES = 1_000;
 
   /**
-   * The window for polls, which are queries whose answers can carry data. It is longer than the
-   * normal window because an idle tunnel polls rarely.
+   * The window in which polling queries are counted. A polling query is one whose answer can carry
+   * data. This window is longer than the normal five minutes, because an idle tunnel polls rarely.
    */
   private static final long POLL_WINDOW = TimeUnit.MINUTES.toMicros(30);
 
-  /** Clients wait for a response at most this long. */
+  /** The maximum time between a query and its response. DNS clients do not wait longer. */
   private static final long MAX_RESPONSE_TIME = TimeUnit.SECONDS.toMicros(10);
 
-  /** The weight of each polled name within {@link #POLL_WINDOW}. */
+  /** The weight of each polling query within {@link #POLL_WINDOW}. */
   private static final int WEIGHT_OF_POLL = 20;
 
   /** The minimum weight of a name that was queried before and now has a different answer. */
   private static final int WEIGHT_OF_NEW_ANSWER = 8;
 
-  /** This many of the newest queries are kept even beyond the allowed lateness. */
+  /**
+   * The number of newest queries that {@link #forgetOutdated} always keeps, however old they are.
+   */
   private static final int ALWAYS_KEPT = 64;
 
-  /** How many names are remembered with their log lines, as in HAMSTRING. */
+  /** The number of log lines that are kept for findings. HAMSTRING uses the same number. */
   private static final int MAX_LINES = 10;
 
-  /** Sorted by log time. */
+  /** The counted queries, sorted by log time. */
   private final List<WeighedQuery> queries;
 
-  /** In the order of arrival. */
+  /** The log lines of the most recently counted queries, in order of arrival. */
   private final List<EvidenceLine> lines;
 
   private final EvidenceClock clock;
@@ -85,8 +87,9 @@ final class EncodedNames implements StateValue {
   }
 
   /**
-   * Counts a query, and returns the heaviest window that contains it. Empty if the same content was
-   * counted within five minutes; collectors repeat lines.
+   * Counts a query, and returns the time window with the highest total weight among those that
+   * contain the query. Returns empty for a duplicate, which is a query whose content was already
+   * counted within five minutes. Duplicates are common because collectors repeat lines.
    */
   Optional<NameWindow> add(QueriedName name, QueryWeight weight, EvidenceLine line) {
     long time = line.time();
@@ -125,10 +128,11 @@ final class EncodedNames implements StateValue {
   }
 
   /**
-   * Corrects a query that was weighed by its record type, after its response has shown that it
-   * fetched no data. The query stays in the list, so that its repetition is not counted again.
+   * Lowers the weight of an earlier query to {@code weight}. The query was weighed by its record
+   * type, but {@code response} shows that it fetched no data. The query stays in the list, so that
+   * it is not counted again if its line is repeated.
    *
-   * @return whether there was such a query
+   * @return whether a query was changed
    */
   boolean lighten(QueriedName name, DnsQuery response, int weight) {
     int nameHash = Finding.hash(name.text());
@@ -149,8 +153,8 @@ final class EncodedNames implements StateValue {
 
   private void insert(WeighedQuery query) {
     if (queries.size() == MAX_QUERIES) {
-      // Do not count late queries while the list is full, because the collector's repetitions of
-      // dropped queries look new.
+      // Drop a query to make room. Do not increment lateQueries in this case: when the collector
+      // repeats the line of a dropped query, that query looks new and late.
       boolean isInOlderHalf = countBefore(query.time) < MAX_QUERIES / 2;
       queries.remove(isInOlderHalf ? MAX_QUERIES - 1 : 0);
     } else if (clock.isLate(query.time)) {
@@ -204,7 +208,10 @@ final class EncodedNames implements StateValue {
     return low;
   }
 
-  /** Drops the queries that no line within the allowed lateness can need. */
+  /**
+   * Drops the queries that can no longer share a window with a line that arrives within the allowed
+   * lateness.
+   */
   void forgetOutdated() {
     queries
         .subList(0, Math.max(0, queries.size() - ALWAYS_KEPT))
@@ -217,12 +224,14 @@ final class EncodedNames implements StateValue {
     lines.clear();
   }
 
-  /** How many of the added queries were later than allowed. */
+  /** The number of added queries that exceeded the allowed lateness. */
   int lateQueries() {
     return lateQueries;
   }
 
-  /** Sets the probability of a tunnel, which is the priority in a full store. */
+  /**
+   * Sets the probability of a tunnel. A full store evicts values with a lower probability first.
+   */
   void setScore(double probability) {
     score = probability;
   }

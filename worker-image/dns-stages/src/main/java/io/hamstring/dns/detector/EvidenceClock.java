@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the log time of one stored value while a record is processed. It decides which queries are
- * late, and which evidence must be kept for queries that are still on time. Each value has its own
- * clock, because the log times of a partition's clients can be far apart. Times are in microseconds
- * since 1970.
+ * Tracks the newest log timestamp of one value in the state store while a record is processed. The
+ * clock decides which queries are late, and which stored queries (the evidence) are still needed to
+ * evaluate queries that arrive on time. Each value has its own clock, because the timestamps of
+ * different clients in a partition can be far apart. Times are in microseconds since 1970.
  */
 final class EvidenceClock {
 
@@ -18,8 +18,8 @@ final class EvidenceClock {
   static final long UNSET = 0;
 
   /**
-   * A query that lags by more than this resets the clock, because the sensor's clock must have been
-   * wrong.
+   * If a query is older than the clock by more than this, the clock is set back to the query's
+   * time. Such a jump means that the sensor's clock was wrong.
    */
   private static final long CLOCK_CORRECTION = TimeUnit.DAYS.toMicros(1);
 
@@ -52,9 +52,16 @@ final class EvidenceClock {
   }
 
   /**
-   * Whether evidence from {@code first} to {@code last} must be kept. Besides the newest time, it
-   * considers the previously stored time, so that one line with a wrong timestamp erases nothing,
-   * and the times of all lines in this record, because the collector repeats them.
+   * Whether evidence with timestamps from {@code first} to {@code last} must be kept. That is the
+   * case if one of these times is within {@code window} plus the allowed lateness of the evidence:
+   *
+   * <ul>
+   *   <li>the newest time
+   *   <li>the newest time before the current record, so that one line with a wrong timestamp erases
+   *       nothing
+   *   <li>any time in the range of the lines added from the current record, because the collector
+   *       repeats those lines
+   * </ul>
    */
   boolean needs(long first, long last, long window) {
     long from = first - lateness - window;
@@ -65,8 +72,9 @@ final class EvidenceClock {
   }
 
   /**
-   * Whether a late line could put {@code time} into one window with the evidence from {@code first}
-   * to {@code last}.
+   * Whether {@code time} is within {@link #WINDOW} plus the allowed lateness of the evidence from
+   * {@code first} to {@code last}. If so, a late line could cause both to be evaluated in the same
+   * window.
    */
   boolean isWithinReach(long time, long first, long last) {
     return first - lateness - WINDOW <= time && time <= last + lateness + WINDOW;

@@ -17,7 +17,10 @@ final class EvidenceLine {
   private static final List<String> REPORTED_FIELDS =
       List.of("domain_name", "uid", "logline_id", "server_message_id");
 
-  /** Keeps the lines of a value far below Kafka's limit for a changelog record. */
+  /**
+   * The maximum size of a line that is stored with all of its fields. It keeps a stored value far
+   * below Kafka's size limit for a changelog record.
+   */
   private static final int MAX_BYTES = 16 << 10;
 
   private final long time;
@@ -35,7 +38,8 @@ final class EvidenceLine {
   /**
    * Wraps the log line of a query.
    *
-   * @param forNextDetector whether all fields are kept, or only those that a finding needs
+   * @param forNextDetector true to keep all fields for a downstream detector; false to keep only
+   *     the fields that a finding needs
    */
   static EvidenceLine of(DnsQuery query, boolean forNextDetector) {
     var line = query.line();

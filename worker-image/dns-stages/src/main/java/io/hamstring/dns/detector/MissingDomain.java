@@ -6,12 +6,12 @@ import io.hamstring.dns.state.ValueWriter;
 import java.util.List;
 
 /**
- * A registered domain that does not exist, and that a client asked for at least every five minutes
- * from {@code first} to {@code last}.
+ * A registered domain that a client failed to resolve. The client queried it at least every five
+ * minutes from {@code first} to {@code last}.
  *
  * @param name the first queried name in the domain
  * @param logOdds the log-odds that the domain is generated, judged by its name alone
- * @param reported whether a finding has counted it
+ * @param reported whether a finding has already counted this domain
  */
 record MissingDomain(
     RegisteredDomain domain,

@@ -5,14 +5,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Warns once if a worker sees only queries, as in the query log of BIND. Such lines are valid, so
- * no condition reports them. Thread-safe.
+ * Logs one warning if a worker sees only DNS queries and no responses, as in the query log of BIND.
+ * Such lines are valid, so no status condition of the pipeline reports them. Thread-safe.
  */
 final class MissingResponsesWarning {
 
   /**
-   * The number of queries without any response after which the warning is logged. A log that
-   * includes responses has one much earlier.
+   * The number of queries without any response after which the warning is logged. In a log that
+   * includes responses, the first response appears much earlier.
    */
   static final int QUERIES = 1_000;
 

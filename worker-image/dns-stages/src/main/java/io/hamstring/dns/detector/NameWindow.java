@@ -45,7 +45,10 @@ record NameWindow(long weight, List<WeighedQuery> queries, List<EvidenceLine> re
         .toList();
   }
 
-  /** Returns the hashes of the names that no finding has counted, and marks them. */
+  /**
+   * Returns the name hashes of the queries that no finding has counted yet, and marks those queries
+   * as reported.
+   */
   List<Integer> report() {
     var hashes = new ArrayList<Integer>();
     for (var query : queries) {

@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The latest finding about a client, kept until log time shows that no more will follow. An alerter
- * reads only findings, so it relies on the detector to tell it that log time has advanced.
+ * The latest finding about a client, kept until the log timestamps show that the client's
+ * suspicious behavior has ended. The detector tracks this for the alerter, which reads only
+ * findings and so cannot see log time advance.
  *
  * @param retention the time without findings after which the behavior has ended
  */
@@ -20,7 +21,10 @@ record OpenFinding(Finding finding, QuietTimer timer, Duration retention) implem
 
   private static final String PREFIX = "open ";
 
-  /** Remembers new findings, and returns those that have ended at the log time {@code now}. */
+  /**
+   * Stores each of the new {@code findings} as its client's open finding. Returns the open findings
+   * whose clients have had no finding for {@code period} at the log time {@code now}.
+   */
   static List<Finding> ended(
       BoundedStore store, List<Finding> findings, long now, Duration period) {
     var open =
@@ -60,7 +64,10 @@ record OpenFinding(Finding finding, QuietTimer timer, Duration retention) implem
     return timer.last() + timer.lead();
   }
 
-  /** An open finding is evicted after any evidence that has not led to a finding. */
+  /**
+   * The eviction priority. Until the behavior has ended, it is higher than the priority of any
+   * stored queries.
+   */
   @Override
   public double priority() {
     return timer.isRunning() ? Double.MAX_VALUE : 0;

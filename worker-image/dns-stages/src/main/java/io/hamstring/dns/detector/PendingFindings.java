@@ -8,19 +8,19 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Collects the suspicious windows of one stored value while a record is processed. Overlapping
- * windows are merged into one finding, which lists the names of the newest window and covers the
- * time span of all.
+ * Collects the suspicious time windows of one value in the state store while a record is processed.
+ * Overlapping windows are merged into one finding. That finding lists the names of the newest
+ * window, and covers the time span of all merged windows.
  */
 final class PendingFindings {
 
   private final List<Episode> episodes = new ArrayList<>();
 
   /**
-   * Adds a window.
+   * Adds the suspicious window from {@code first} to {@code end}.
    *
-   * @param newNames the hashes of its names that no earlier window has reported
-   * @param detection describes the window; it is called only if the window stays the newest
+   * @param newNames the hashes of the window's names that no earlier window has reported
+   * @param detection describes the window; called only if no newer window is merged with this one
    */
   void add(
       long first, long end, double score, List<Integer> newNames, Supplier<Detection> detection) {

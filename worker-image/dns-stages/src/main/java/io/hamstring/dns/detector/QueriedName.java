@@ -5,11 +5,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A name in lower case, split into the part that can carry data and the part that all names of a
- * tunnel share.
+ * A queried DNS name in lower case, split into the part that can carry data and the part that all
+ * names of a tunnel share.
  *
- * @param data not empty
- * @param domain the registered domain, the last two labels of a private name, or a tag
+ * @param text the whole name
+ * @param data the part that can carry data; not empty
+ * @param domain the shared part: the registered domain, the last two labels of a private name, or
+ *     the tag of a {@link Scope#TAGGED} name
  */
 record QueriedName(String text, String data, String domain, Scope scope) {
 
@@ -27,8 +29,8 @@ record QueriedName(String text, String data, String domain, Scope scope) {
     /** The name's top-level domain exists only in a private network. */
     PRIVATE,
     /**
-     * The name has no domain, only a tag before the data, because the client queries the tunnel's
-     * server directly.
+     * The name has no domain, because the client queries the tunnel's server directly. Instead, a
+     * fixed first label (the tag) can precede the data.
      */
     TAGGED
   }

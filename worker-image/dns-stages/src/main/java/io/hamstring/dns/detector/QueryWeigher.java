@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
  */
 record QueryWeigher(NameModel model, DomainSet lookupDomains) {
 
-  /** A tunnel with short names needs many queries, so each encoded name weighs at least this. */
+  /**
+   * The minimum weight of an encoded name. It lets a tunnel with short names be detected by the
+   * many queries that it needs.
+   */
   private static final int MIN_ENCODED_WEIGHT = 12;
 
   /**
@@ -20,8 +23,8 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
    */
   private static final int SHORT_CODE_WEIGHT = 8;
 
-  // The weight of a type in {@link #RAW_TYPES}. It and the next two weights apply to record types
-  // whose answers can carry data.
+  // The weight of a record type in {@link #RAW_TYPES}. Like TXT and the {@link #NAME_TYPES}, these
+  // types have answers that can carry data.
   private static final int RAW_TYPE_WEIGHT = 40;
   private static final int TEXT_TYPE_WEIGHT = 20;
   private static final int NAME_TYPE_WEIGHT = 10;
@@ -34,15 +37,16 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
   private static final int LARGE_ANSWER_WEIGHT = 40;
 
   /**
-   * The weight of a large answer from a service such as DKIM. A domain has only a few such records.
+   * The weight of a large answer from a service such as DKIM. It is low because a domain has only a
+   * few such records.
    */
   private static final int LARGE_SERVICE_ANSWER_WEIGHT = 10;
 
   private static final int LARGE_TEXT = 100;
 
   /**
-   * The size in bytes from which an answer that consists of names is large. It is higher than for
-   * text, because mail servers can have long names.
+   * The size in bytes from which the answer to one of the {@link #NAME_TYPES} counts as large. It
+   * is higher than {@link #LARGE_TEXT}, because mail servers can have long names.
    */
   private static final int LARGE_NAMES = 160;
 

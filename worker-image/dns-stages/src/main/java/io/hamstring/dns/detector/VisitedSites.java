@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The real sites that a client asked for in each minute. An entry is one number: the minute, a hash
- * of the domain, and a bit that says whether the server failed. The entries are sorted.
+ * The existing sites that a client queried in each minute. Each visit is packed into one {@code
+ * long}: the minute, a hash of the domain, and a bit for a server failure. These entries are kept
+ * sorted.
  */
 final class VisitedSites {
 
   private static final long MINUTE = TimeUnit.MINUTES.toMicros(1);
 
   /**
-   * The limit of sites per minute. This many already offset as many nonexistent domains as a window
-   * can hold.
+   * The maximum number of sites stored per minute. For a client that visits this many, {@link
+   * DgaScore} already considers a window full of failed lookups to be a normal number.
    */
   private static final int MAX_PER_MINUTE = 200;
 
@@ -109,7 +110,10 @@ final class VisitedSites {
     return size == 0;
   }
 
-  /** Whether the domain existed in one of the minutes from {@code from} to {@code to}. */
+  /**
+   * Whether a successful visit to the domain is recorded in one of the minutes from {@code from} to
+   * {@code to}.
+   */
   boolean contains(RegisteredDomain domain, long from, long to) {
     for (long time = from; time < to + MINUTE; time += MINUTE) {
       if (Arrays.binarySearch(entries, 0, size, entry(time, hash(domain))) >= 0) {

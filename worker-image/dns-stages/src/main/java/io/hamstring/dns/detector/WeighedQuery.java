@@ -19,7 +19,7 @@ final class WeighedQuery {
   final int weight;
   final boolean polls;
 
-  /** Whether a finding has counted it. */
+  /** Whether a finding has already counted this query. */
   boolean reported;
 
   WeighedQuery(long time, int name, int content, int length, int weight, boolean polls) {

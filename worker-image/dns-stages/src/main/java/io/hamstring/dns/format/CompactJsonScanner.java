@@ -7,9 +7,10 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 
 /**
- * Finds the lines in a batch of our own stages without building their trees. It accepts only text
- * that {@link Json#bytes} would write again byte for byte, and no nested objects. After a method
- * has returned null, the caller must give the whole batch to the JSON parser. Not thread-safe.
+ * Locates the log lines in a batch that a built-in stage wrote, without building JSON trees. The
+ * scanner accepts only JSON that {@link Json#bytes} would reproduce byte for byte, and no nested
+ * objects. If a method returns null, the caller must parse the whole batch with the regular JSON
+ * parser instead. Not thread-safe.
  */
 final class CompactJsonScanner {
 
@@ -124,8 +125,8 @@ final class CompactJsonScanner {
   }
 
   /**
-   * Consumes a field name. Returns false for a possible duplicate, because the JSON parser would
-   * keep only the last value.
+   * Consumes a field name. Returns false if an earlier field of the object has the same name hash.
+   * The name may then be a duplicate, of which the JSON parser would keep only the last value.
    */
   private boolean skipName(int index) {
     if (!skip('"')) {
@@ -214,8 +215,8 @@ final class CompactJsonScanner {
   }
 
   /**
-   * Consumes a number if it would be written back identically. A sign, an exponent or many leading
-   * zeros can change its spelling.
+   * Consumes a number, and returns whether parsing and serializing it would give the same text. A
+   * sign, an exponent or many leading zeros can change that text.
    */
   private boolean skipNumber() {
     int start = position;

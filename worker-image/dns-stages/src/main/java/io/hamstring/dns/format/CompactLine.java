@@ -16,7 +16,8 @@ import java.util.Set;
  * A read-only log line that keeps its JSON text, and decodes a field only when it is read. Most
  * stages read few fields, and pass the line on unchanged.
  */
-// Jackson's own deepCopy is unchecked, and Jackson serializes each node as JSON.
+// The warnings are suppressed because Jackson's own deepCopy is unchecked, and because Jackson
+// implements Java serialization by writing the node as JSON.
 @SuppressWarnings({"unchecked", "serial"})
 final class CompactLine extends ObjectNode {
 
@@ -34,7 +35,10 @@ final class CompactLine extends ObjectNode {
     this.text = text;
   }
 
-  /** What {@link Json#bytes} would write; must not be modified. */
+  /**
+   * The line's JSON text, identical to the output of {@link Json#bytes}. The caller must not modify
+   * the array.
+   */
   byte[] text() {
     return text;
   }

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 /** The fields that describe a query and its response in a line of HAMSTRING's sensor. */
 public final class DnsFields {
 
-  /** The name that the client asked for. */
+  /** The field with the queried name. */
   public static final String NAME = "domain_name";
 
-  /** The type that the client asked for. */
+  /** The field with the queried record type. */
   public static final String RECORD_TYPE = "record_type";
 
-  /** The name of the response code. */
+  /** The field with the name of the response code, such as {@code NXDOMAIN}. */
   public static final String RESPONSE_CODE = "status_code";
 
   /**
@@ -27,22 +27,31 @@ public final class DnsFields {
    */
   public static final String NOT_LOGGED = "NOT_LOGGED";
 
-  /** The number of the response code. */
+  /** The field with the numeric response code. */
   public static final String RESPONSE_CODE_ID = "status_code_id";
 
-  /** The data of the answers as a list of texts; despite its name, not only addresses. */
+  /**
+   * The field with the data of the answers, as a list of strings. Despite its name, it can contain
+   * more than IP addresses.
+   */
   public static final String ANSWERS = "response_ip";
 
-  /** The size of the whole response, in bytes. */
+  /** The field with the size of the whole response, in bytes. */
   public static final String SIZE = "size";
 
-  /** A message has a header of 12 bytes; a question has 6 more bytes than the text of its name. */
+  /**
+   * The size of a DNS message without its answers and the text of the queried name: 12 bytes for
+   * the header, and 6 for the rest of the question.
+   */
   private static final int HEADER_AND_QUESTION_BYTES = 18;
 
-  /** Zeek writes the type and the length before each string of a TXT record. */
+  /** Matches the type and the length that Zeek writes before each string of a TXT record. */
   private static final Pattern ZEEK_TXT_PREFIX = Pattern.compile("(?:^| )TXT \\d{1,3} ");
 
-  /** Windows writes the length before each label, and a pointer where a name is compressed. */
+  /**
+   * Matches the length that Windows writes before each label, with the pointer that precedes it in
+   * a compressed name.
+   */
   private static final Pattern LABEL_LENGTH =
       Pattern.compile("(?:\\[C\\p{XDigit}{3}])?\\(\\d{1,2}\\)");
 
@@ -96,8 +105,9 @@ public final class DnsFields {
   }
 
   /**
-   * The size of the data in the answers. If the log has only the size of the response, the result
-   * includes the headers of its records. Empty if the log has neither.
+   * The total size of the answers' data, in bytes. If the log has only the size of the whole
+   * response, the result is an estimate that includes the headers of the answer records. Empty if
+   * the log has neither answers nor a size.
    */
   public static OptionalInt answerBytes(JsonNode line) {
     var answers = line.path(ANSWERS);

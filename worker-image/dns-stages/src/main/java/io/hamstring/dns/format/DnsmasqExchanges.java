@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Joins each reply of dnsmasq with its query. A reply has no record type, and its name can be the
- * target of an alias, so alone it says nothing about what the client asked. Not thread-safe.
+ * Joins each reply line of a dnsmasq log with its query line. A reply alone does not show what the
+ * client asked: it has no record type, and its name can be the target of an alias. Not thread-safe.
  */
 public final class DnsmasqExchanges {
 
   /**
-   * The maximum number of lines between a query and its reply. It equals the default look-back,
-   * which a restarted collector rereads.
+   * The maximum number of lines between a query and its reply. It equals the default number of
+   * lines that a collector rereads after a restart (its look-back).
    */
   private static final int MAX_DISTANCE = 2_000;
 
@@ -58,10 +58,10 @@ public final class DnsmasqExchanges {
   }
 
   /**
-   * Returns the next line, completed from earlier lines of its exchange. Lines of other logs are
-   * returned unchanged.
+   * Completes a line with the information from earlier lines of the same query and reply. Call it
+   * for each line in order. Lines that are not from dnsmasq are returned unchanged.
    *
-   * @param position the offset or the number of the line
+   * @param position the line's Kafka offset or line number
    */
   public LogLine complete(LogLine line, long position) {
     var part = line.part();

@@ -67,8 +67,8 @@ final class DnsmasqLog {
   private static final LogLine IGNORED = LogLine.ignored("line of dnsmasq without a query");
 
   /**
-   * Replies without a client are reported as invalid rather than ignored, because generated names
-   * cannot be detected without them.
+   * The result for a reply that has no client address. It is reported as invalid rather than
+   * ignored, because generated names cannot be detected without the clients of the replies.
    */
   private static final LogLine WITHOUT_CLIENT =
       LogLine.invalid("value: reply of dnsmasq without its client; set log-queries=extra");
@@ -99,15 +99,19 @@ final class DnsmasqLog {
     return line.group("serial") + " " + line.group("peer") + "/" + line.group("port");
   }
 
-  /** Where the text of dnsmasq begins; 0 if the line has no tag. */
+  /**
+   * The index at which dnsmasq's message begins, after the program name ({@link #TAG}); 0 if the
+   * line has no such name.
+   */
   static int messageStart(String line) {
     var tag = TAG.matcher(line);
     return (line.contains("dnsmasq") || line.contains("pihole-FTL")) && tag.find() ? tag.end() : 0;
   }
 
   /**
-   * Whether this prefix starts a dnsmasq query or reply. JSON after it is then part of a name or an
-   * answer, which dnsmasq does not escape.
+   * Whether {@code prefix} is the start of a dnsmasq query or reply line. If so, any JSON that
+   * follows is not a log record. It is part of a queried name or an answer, which dnsmasq does not
+   * escape.
    */
   static boolean beginsQueryOrReply(String prefix) {
     return BEFORE_NAME.matcher(prefix.substring(messageStart(prefix))).lookingAt();

@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 /**
- * Preprocesses a dnsmasq log file. This requires the lines of all clients in order, which a stage
- * does not receive. It adds serial numbers and clients, as {@code log-queries=extra} does, and the
- * results of duplicate queries. Not thread-safe.
+ * Preprocesses a dnsmasq log file. It adds serial numbers and client addresses, as {@code
+ * log-queries=extra} would, and fills in the results of duplicate queries. A stage cannot do this,
+ * because it does not receive the lines of all clients in order. Not thread-safe.
  */
 public final class DnsmasqReplies {
 
   /**
-   * The size limit of each map, which exceeds the number of queries that dnsmasq forwards
-   * concurrently. A limit is needed because blocked queries never get a reply.
+   * The size limit of each map in this class. A limit is needed because blocked queries never get a
+   * reply. It exceeds the number of queries that dnsmasq forwards concurrently.
    */
   private static final int MAX_WAITING = 10_000;
 
@@ -35,12 +35,18 @@ public final class DnsmasqReplies {
   private final Map<String, String> resultsByName = new LinkedHashMap<>();
   private long serial;
 
-  /** The prefix of the previous reply if that was an alias, whose target comes next. */
+  /**
+   * If the previous reply was an alias (CNAME), its serial number and client; otherwise null. They
+   * also apply to the next line, which has the alias's target.
+   */
   private String prefixOfAlias;
 
   private boolean hasGuessed;
 
-  /** Whether any reply was attributed by guess to the client that last queried its name. */
+  /**
+   * Whether the client of any reply had to be guessed. The guess is the client that last queried
+   * the reply's name.
+   */
   public boolean hasGuessed() {
     return hasGuessed;
   }
@@ -96,8 +102,8 @@ public final class DnsmasqReplies {
   }
 
   private String takePrefix(Matcher reply) {
-    // NXDOMAIN is logged once per query, whereas an existing name can have many reply lines for one
-    // query.
+    // Unless the reply is NXDOMAIN, forget all queries that wait for this name. NXDOMAIN is logged
+    // once per query, whereas an existing name can have many reply lines for one query.
     var waiting =
         DnsmasqLog.isMissing(reply)
             ? prefixesByName.get(name(reply))
@@ -109,8 +115,8 @@ public final class DnsmasqReplies {
   }
 
   /**
-   * Gives a duplicate query the result of the original, whose reply directly precedes the
-   * duplicate's.
+   * Replaces the result "duplicate" with the result of the original query. dnsmasq logs the
+   * original's reply directly before the duplicate's.
    */
   private Optional<String> withResult(Matcher reply) {
     var name = namesByExchange.get(DnsmasqLog.exchange(reply));

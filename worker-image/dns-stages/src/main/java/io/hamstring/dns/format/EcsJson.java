@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 final class EcsJson implements JsonFormat {
 
-  // The IDs of Windows DNS server events for client queries. Events that are in neither this set
-  // nor the next, such as 260 to 262, refer to the upstream server.
+  // The IDs of the Windows DNS server events for queries from clients. Events that are in neither
+  // this set nor {@link #WINDOWS_RESPONSES}, such as 260 to 262, concern the upstream server.
   private static final Set<String> WINDOWS_QUERIES = Set.of("256", "259");
   private static final Set<String> WINDOWS_RESPONSES = Set.of("257", "258");
 
@@ -67,7 +67,8 @@ final class EcsJson implements JsonFormat {
       client = isFromServer ? destination : source;
       server = isFromServer ? source : destination;
     }
-    // Before the ingest pipeline of Elasticsearch, @timestamp is the time of shipping.
+    // Prefer the sensor's own timestamp. Until an event has passed Elasticsearch's ingest pipeline,
+    // its @timestamp is the time at which it was shipped.
     var time = first(event, "zeek.dns.ts", "suricata.eve.timestamp", "@timestamp");
     return new LineBuilder(envelope.timeOf(event, time))
         .uid(first(event, "zeek.session_id", "suricata.eve.flow_id", "log.id.uid"))
@@ -87,8 +88,8 @@ final class EcsJson implements JsonFormat {
   }
 
   /**
-   * Whether the event is only a query. Zeek and Corelight events never are: they cover query and
-   * response, and are labeled as a query if there are no answers.
+   * Whether the event describes only a query, without its response. Always false for Zeek and
+   * Corelight: their events cover both, even though an event without answers is labeled as a query.
    */
   private static boolean isQuery(ObjectNode event) {
     var origin = text(first(event, "event.module", "event.dataset"));

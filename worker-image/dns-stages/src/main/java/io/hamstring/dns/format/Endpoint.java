@@ -11,7 +11,8 @@ record Endpoint(JsonNode address, JsonNode port) {
   private static final int FIRST_EPHEMERAL_PORT = 32_768;
 
   /**
-   * Whether this end is the resolver. Logs name the ends of a response in either order.
+   * Whether this endpoint is the DNS server and {@code other} is the client, judging by their
+   * ports. Logs differ in which of the two they call the source of a response.
    *
    * @param otherwise the result if the ports are inconclusive
    */

@@ -20,12 +20,18 @@ record Envelope(long received, OptionalLong time, int depth) {
     "time", "@timestamp", "timestamp", "_time", "date", "__REALTIME_TIMESTAMP", "_write_ts"
   };
 
-  /** The envelope of the records inside a JSON object. */
+  /**
+   * Returns the envelope for a record that is nested in the JSON object {@code wrapper}, with the
+   * wrapper's timestamp if it has one.
+   */
   Envelope inside(JsonNode wrapper) {
     return with(LogTime.of(JsonPaths.first(wrapper, TIME_FIELDS), received));
   }
 
-  /** The envelope of the record that follows a text. */
+  /**
+   * Returns the envelope for a record that follows {@code prefix}, such as a syslog header, with
+   * the prefix's timestamp if it has one.
+   */
   Envelope after(String prefix) {
     return with(LogTime.inPrefix(prefix, received));
   }
@@ -35,18 +41,22 @@ record Envelope(long received, OptionalLong time, int depth) {
   }
 
   /**
-   * A record's timestamp, converted to the sensor's format. An invalid value is returned unchanged,
-   * so that the collector's rules report it. A missing value falls back to the shipper's timestamp,
-   * because a shipper that parses a record often moves the time to another field.
+   * Returns a record's timestamp in the format of HAMSTRING's sensor. An invalid value is returned
+   * unchanged, so that the collector's rules report it. If the value is missing, the log shipper's
+   * timestamp is used, because a shipper that parses a record often moves the time to another
+   * field.
    *
-   * @param own the value of the record's own field; may be missing
+   * @param own the value of the record's own timestamp field; may be a missing node
    */
   JsonNode timeOf(JsonNode record, JsonNode own) {
     var micros = own.isMissingNode() ? inside(record).time : LogTime.of(own, received);
     return micros.isPresent() ? text(micros.getAsLong()) : own;
   }
 
-  /** The time of a record whose format has none. */
+  /**
+   * The timestamp for a record whose format has none: the wrapper's time, or else the time of the
+   * Kafka record.
+   */
   JsonNode timeOrReceived() {
     return text(time.orElse(received));
   }

@@ -84,7 +84,10 @@ final class JsonPaths {
     return end == path.length() ? value : find(value, path.substring(end + 1));
   }
 
-  /** Whether the key spells the path, or the path up to one of its dots. */
+  /**
+   * Whether {@code key} matches the whole path, or the part before one of its dots. Letter case is
+   * ignored, and a dot in the path matches any character other than a letter or digit.
+   */
   private static boolean beginsWith(String path, String key) {
     int length = key.length();
     if (length > path.length() || (length < path.length() && path.charAt(length) != '.')) {

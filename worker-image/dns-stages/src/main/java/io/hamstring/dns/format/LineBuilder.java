@@ -54,8 +54,9 @@ final class LineBuilder {
   }
 
   /**
-   * Sets the response code of a query event. NOERROR without answers counts as no response, because
-   * every query header has that code. Some logs do add the real response to the query event.
+   * Sets the response code from an event that is labeled as a query. Some logs add the real
+   * response to such an event. However, NOERROR without answers is treated as no response, because
+   * the header of every query contains that code.
    */
   LineBuilder responseCodeOfQuery(JsonNode code) {
     responseCode(code);

@@ -38,7 +38,10 @@ public final class LogLineReader {
 
   private static final int MAX_WRAPPERS = 5;
 
-  /** How far to search for JSON after a prefix. A syslog header with structured data is shorter. */
+  /**
+   * How many characters at the start of a line are searched for the start of a JSON object. Even a
+   * syslog header with structured data is shorter.
+   */
   private static final int MAX_PREFIX_LENGTH = 2_048;
 
   /**
@@ -122,7 +125,7 @@ public final class LogLineReader {
     }
     var text = PADDING.trimFrom(raw);
     if (text.startsWith("{") || text.startsWith("\"")) {
-      // The lines of an exported list end with a comma.
+      // Remove the comma that follows each object if the lines come from an exported JSON array.
       return ofJson(text.endsWith("},") ? text.substring(0, text.length() - 1) : text, envelope);
     }
     if (ZeekColumns.isHeader(text)) {
@@ -174,7 +177,10 @@ public final class LogLineReader {
     return unwrapped(object, envelope);
   }
 
-  /** The query inside a wrapper, or else the first record of any kind. */
+  /**
+   * Reads the record that a log shipper has wrapped in this object. Prefers a DNS query, then the
+   * first record that is not invalid, then the first invalid one.
+   */
   private Optional<LogLine> unwrapped(ObjectNode wrapper, Envelope outer) {
     if (outer.depth() >= MAX_WRAPPERS) {
       return Optional.empty();
@@ -196,8 +202,8 @@ public final class LogLineReader {
         best = line;
       }
     }
-    // A wrapper with a client address is treated as the log line itself, unless it contains a
-    // query.
+    // No nested query was found. If the object has its own client address, return empty, so that
+    // the object itself is read as the log line.
     return wrapper.has(LogLine.SRC_IP) ? Optional.empty() : Optional.ofNullable(best);
   }
 

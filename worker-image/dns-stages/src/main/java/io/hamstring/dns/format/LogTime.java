@@ -36,8 +36,8 @@ final class LogTime {
   private static final BigDecimal LAST_SECOND = new BigDecimal("1e10");
 
   /**
-   * How far a timestamp without a year can be in the future, because the sender's clock and time
-   * zone may be ahead.
+   * How far in the future a timestamp without a year can be before it is assigned to the previous
+   * year. The sender's clock and time zone may be ahead.
    */
   private static final long MAX_MICROS_AHEAD = Duration.ofDays(2).toNanos() / 1_000;
 

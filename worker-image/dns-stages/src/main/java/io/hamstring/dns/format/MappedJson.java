@@ -53,7 +53,10 @@ record MappedJson(String time, String client, String name, String recordType, St
         : Optional.empty();
   }
 
-  /** Converts any object, so that the collector's rules name the field that it lacks. */
+  /**
+   * Converts an object even if mapped fields are missing, so that the collector's rules can report
+   * which field it lacks.
+   */
   LogLine convert(ObjectNode record, Envelope envelope) {
     var ownTime = value(record, time);
     var message = dnstapMessage(record);

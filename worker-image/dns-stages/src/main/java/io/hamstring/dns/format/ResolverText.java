@@ -8,15 +8,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the text log of a resolver. Its lines have no time, except in what precedes them.
+ * Reads the text log of a DNS resolver. The resolver's own text has no timestamp, so the time comes
+ * from a prefix such as a syslog header.
  *
- * @param response finds a response, with a named group for each field
- * @param anyResponse finds a response in any form among the other lines
- * @param other finds the resolver's other lines, which are ignored
+ * @param response matches a response, with a named group for each field
+ * @param anyResponse among the lines that only {@code other} matches, detects a response in an
+ *     unsupported form
+ * @param other matches the resolver's other lines, which are ignored
  */
 record ResolverText(String resolver, Pattern response, Pattern anyResponse, Pattern other) {
 
-  /** Longer than any line of a resolver. It limits the work of the patterns. */
+  /**
+   * The maximum length of a line that is parsed, which bounds the cost of the regular expressions.
+   * No resolver writes longer lines.
+   */
   static final int MAX_LENGTH = 4_096;
 
   /**
@@ -50,7 +55,8 @@ record ResolverText(String resolver, Pattern response, Pattern anyResponse, Patt
     if (line.length() > MAX_LENGTH) {
       return Optional.empty();
     }
-    // dnsmasq is first, because it logs the texts of answers, which could imitate another log.
+    // Try dnsmasq first, because it logs the text of answers, which could imitate another
+    // resolver's log line.
     return DnsmasqLog.read(line, envelope)
         .or(() -> CORE_DNS.read(line, envelope))
         .or(() -> UNBOUND.read(line, envelope))

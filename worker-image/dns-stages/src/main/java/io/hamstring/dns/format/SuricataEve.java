@@ -25,7 +25,8 @@ final class SuricataEve implements JsonFormat {
     if (hasDns && text(eventType).equals("dns")) {
       return Optional.of(ofDnsEvent(event, envelope));
     }
-    // Other programs use the name event_type too.
+    // Check more fields to recognize Suricata, because other programs also write an event_type
+    // field.
     boolean isEve = event.has("flow_id") || (event.has("timestamp") && !event.has("message"));
     return isEve && !event.has(DnsFields.NAME) && !text(eventType).equals("dns")
         ? Optional.of(LogLine.ignored("not a DNS event of Suricata"))

@@ -61,7 +61,10 @@ public record UnknownValue(String field, String value) {
     return UNPRINTED.equals(value);
   }
 
-  /** The violated rule. Reports are aggregated by rule, so a name is reduced to its pattern. */
+  /**
+   * Describes the violated rule. Rejected lines are counted per rule, so each word of a queried
+   * name is replaced with "x" to group similar names.
+   */
   public String rule() {
     if (isUnprintedName()) {
       return field + ": not printed by dnsmasq";

@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes the JSON of alerts. A queried name can contain half of a surrogate pair, which programs
- * such as jq refuse to read. It becomes the replacement character.
+ * Writes the JSON of alerts, and replaces each unpaired surrogate with the Unicode replacement
+ * character. A queried name can contain an unpaired surrogate, which programs such as jq refuse to
+ * read.
  */
 public final class WellFormedJson {
 

@@ -11,8 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The state of a DNS stage for one partition, which stays within a limit. What it evicts depends
- * only on its content, so it is the same after a restart.
+ * The state store of a DNS stage for one partition, with a size limit. When the limit is exceeded,
+ * values are evicted. Which values are evicted depends only on the store's content, so the result
+ * is the same after a restart.
  *
  * <p>Each value begins with the format version and a {@link ValueHeader}.
  */
@@ -40,7 +41,10 @@ public record BoundedStore(StateStore store, StateLimit limit) {
     return Optional.of(reader.apply(in));
   }
 
-  /** Visits the values whose keys begin with a prefix. It does not see the visitor's changes. */
+  /**
+   * Passes each value whose key begins with {@code prefix} to the visitor. Changes that the visitor
+   * makes to the store do not affect the iteration.
+   */
   <V> void forEach(String prefix, Function<ValueReader, V> reader, Consumer<V> visitor) {
     store.forEach(
         bytes(prefix),
@@ -71,9 +75,14 @@ public record BoundedStore(StateStore store, StateLimit limit) {
   }
 
   /**
-   * Evicts values until the store is below its target size. Outdated values go first, which loses
-   * nothing and is not counted as an eviction. The older half of the rest follows, lowest priority
-   * first. The newer half goes last, so that new evidence has time to accumulate.
+   * Evicts values until the store is within its target size, in this order:
+   *
+   * <ol>
+   *   <li>Values past their retention. Deleting them loses nothing, and is not counted as an
+   *       eviction.
+   *   <li>The older half of the other values, lowest priority first.
+   *   <li>The newer half. These values go last, so that they have time to accumulate evidence.
+   * </ol>
    */
   private void evict(long now) {
     var oldestFirst = new ArrayList<Candidate>(store.size());
@@ -84,8 +93,8 @@ public record BoundedStore(StateStore store, StateLimit limit) {
                 .ifPresentOrElse(
                     header -> oldestFirst.add(new Candidate(key, header)), () -> store.evict(key)));
     oldestFirst.sort(Comparator.comparingLong(candidate -> candidate.header.latest()));
-    // Also use the 90th percentile of the stored times, because the current line's time could come
-    // from a wrong clock.
+    // Check the retention against the 90th percentile of the stored times as well as against "now",
+    // because "now" comes from one log line whose clock could be wrong.
     long recent = oldestFirst.get((oldestFirst.size() - 1) * 9 / 10).header.latest();
     var target = limit.afterEviction();
     var useful = new ArrayList<Candidate>();

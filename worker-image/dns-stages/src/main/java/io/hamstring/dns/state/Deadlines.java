@@ -7,11 +7,12 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Finds the values whose deadline has passed in log time. One more key holds the earliest deadline,
- * so that most records need only one look-up.
+ * Finds the stored values whose deadline has passed, measured in log timestamps. The earliest
+ * deadline is stored under a separate key, so that most records need only one lookup instead of a
+ * scan.
  *
- * @param prefix what the keys of the values begin with
- * @param deadline of a value, in microseconds since 1970, or {@link #NEVER}
+ * @param prefix the common prefix of the values' keys
+ * @param deadline returns a value's deadline in microseconds since 1970, or {@link #NEVER}
  */
 public record Deadlines<V extends StateValue>(
     BoundedStore store,

@@ -5,13 +5,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices from the times of other records that a client has become quiet. All times are log times
- * in microseconds.
+ * A timer that fires when a client has been inactive for a period, measured by the timestamps of
+ * other records. All times are log times in microseconds.
  *
  * @param last the time of the client's last activity
- * @param lead how far the other records are ahead of the client, because of a backlog or a wrong
- *     clock; the timer learns this when it has fired too early
- * @param firedAt the time of the record that fired it, or {@link #RUNNING}
+ * @param lead how far the timestamps of other records are ahead of the client's, because of a
+ *     backlog or a wrong clock. It delays the deadline, and is updated when the timer turns out to
+ *     have fired too early.
+ * @param firedAt the time of the record that fired the timer, or {@link #RUNNING}
  */
 public record QuietTimer(long last, long lead, long firedAt) {
 

@@ -30,7 +30,10 @@ public record StateLimit(int entries, long bytes) {
     return store.size() > entries || store.bytes() > bytes;
   }
 
-  /** The size after an eviction. It leaves room, because each eviction reads the whole store. */
+  /**
+   * The size to which an eviction shrinks the store: 90% of this limit. The headroom keeps
+   * evictions rare, because each one reads the whole store.
+   */
   StateLimit afterEviction() {
     return new StateLimit(entries - entries / 10, bytes - bytes / 10);
   }

@@ -11,7 +11,7 @@ public interface StateValue {
   /** How long after {@link #latest} the value can still affect a result. */
   Duration retention();
 
-  /** A full store keeps values with a higher priority longer. */
+  /** The eviction priority. A full store evicts values with a lower priority first. */
   default double priority() {
     return 0;
   }
@@ -24,6 +24,9 @@ public interface StateValue {
     return 1;
   }
 
-  /** Writes the content. A change needs a new version, unless it only appends fields. */
+  /**
+   * Serializes the value. A change to the layout requires a new {@link #version}, unless it only
+   * appends fields.
+   */
   void writeTo(ValueWriter out);
 }
