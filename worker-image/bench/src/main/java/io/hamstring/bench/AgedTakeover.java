@@ -22,8 +22,9 @@ import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Measures the takeover of a small state whose changelog has many commit markers. Both builds take
- * turns in one group, so the counts also show that each restores what the other has written.
+ * Measures how long a new member takes to restore a small state whose changelog has many commit
+ * markers. This build and the optional baseline build take turns in one consumer group. Correct
+ * counts therefore also prove that each build can restore the other's state.
  */
 final class AgedTakeover {
 
@@ -59,8 +60,8 @@ final class AgedTakeover {
     }
     age(markers);
     for (int round = 0; round < rounds; round++) {
-      // A baseline without state snapshots drops the snapshot position from the offset metadata, so
-      // each round after it has a first takeover again.
+      // Measure this build's first takeover in round 0, and again after each run of the baseline. A
+      // baseline without state snapshots removes the snapshot position from the offset metadata.
       if (round == 0 || baseline.isPresent()) {
         print("old changelog, first takeover of this build", ours);
       }
@@ -73,7 +74,7 @@ final class AgedTakeover {
   }
 
   private void age(int markers) {
-    // Reading the changelog waits until the last commit markers are written.
+    // Read the changelog to its end, which waits until the last commit markers are written.
     kafka.read(CHANGELOG, record -> {});
     kafka.restartAround(
         data -> {
@@ -91,14 +92,17 @@ final class AgedTakeover {
   }
 
   /**
-   * Prints the time of one takeover. Most keys receive no record, so that only a state snapshot
-   * rewrites them.
+   * Prints the duration of one takeover. Only one key per partition receives a record, so the other
+   * keys are rewritten to the changelog only by a state snapshot.
    */
   private void print(String situation, Candidate candidate) throws IOException {
     System.out.printf(Locale.ROOT, "%s: %.2f s%n", situation, takeOver(candidate, PARTITIONS));
   }
 
-  /** Returns the seconds until a new member has committed one more record of each of these keys. */
+  /**
+   * Writes one record for each of the first {@code keys} keys, and starts a new group member.
+   * Returns the seconds until that member has committed the records.
+   */
   private double takeOver(Candidate candidate, int keys) throws IOException {
     kafka.write(keys, this::nextRecord);
     long start = System.nanoTime();

@@ -64,7 +64,9 @@ final class AvroMain implements Callable<Integer> {
   }
 
   /**
-   * The formats alternate in running first, so that drift in the machine's speed favors neither.
+   * Runs the rounds, prints the ratio, and returns whether the workers stayed within a default
+   * pod's memory. The formats alternate in running first, so that drift in the machine's speed
+   * favors neither.
    */
   private boolean measure(FormatRuns runs) throws IOException {
     var ratios = DoubleStream.builder();

@@ -22,7 +22,10 @@ final class Baseline implements AutoCloseable {
     theirs = new CandidateJvm(build.libraryJvm());
   }
 
-  /** Adds the other build's candidate, and moves both to JVMs of their own. */
+  /**
+   * Returns the candidates with the other build's version of the first candidate added. If that
+   * candidate normally runs in this JVM, each version gets a separate JVM.
+   */
   List<Candidate> addTo(List<Candidate> candidates, Workload workload, ClientSettings clients)
       throws IOException {
     // Add no baseline to workloads whose input and checks depend on the candidate's name.

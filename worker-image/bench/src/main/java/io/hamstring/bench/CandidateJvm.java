@@ -24,8 +24,8 @@ final class CandidateJvm implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  // A request line for the child JVM. Any line other than this or {@link #STOP} is a JSON {@link
-  // Start}.
+  // The request line that asks the child JVM for {@link RunningTask#isBalanced}. The other requests
+  // are {@link #STOP} and a {@link Start} as JSON.
   private static final String IS_BALANCED = "is-balanced";
   private static final String STOP = "stop";
 
@@ -129,7 +129,7 @@ final class CandidateJvm implements AutoCloseable {
 
   private static RunningTask start(Start request) throws IOException {
     var candidates = Candidates.of(request.workload, request.clients);
-    // Collect now, so that this run does not pay for the previous run's garbage.
+    // Run the garbage collector now, so that this run does not pay for the previous run's garbage.
     System.gc();
     return candidates.select(List.of(request.candidate)).get(0).start(request.task);
   }

@@ -129,8 +129,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
   }
 
   /**
-   * A copy in which the bare transactional loops, which mark the upper limit of throughput, run by
-   * default.
+   * Returns a copy in which the {@code serial100} loops also run by default. These minimal
+   * transactional loops show the upper limit of throughput.
    */
   private Candidates withBareLoops() {
     Predicate<Candidate> runs =
@@ -165,8 +165,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
   }
 
   /**
-   * A parallel-consumer candidate. Its threads also wait until their outputs are written, so it is
-   * faster with more threads.
+   * A parallel-consumer candidate. It benefits from more threads than concurrent calls, because
+   * each thread also blocks until its output is written.
    */
   private static Candidate parallelConsumer(
       String name, int threads, SlowService service, ClientSettings clients) {

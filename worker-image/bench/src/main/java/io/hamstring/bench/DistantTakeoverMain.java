@@ -36,7 +36,8 @@ final class DistantTakeoverMain implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     var threads = Executors.newCachedThreadPool();
     var folder = Files.createTempDirectory("hamstring-distance");
-    // Heartbeats only determine the time until the assignment, which is not measured.
+    // Shorten the heartbeat interval to speed up the benchmark. The interval affects only the time
+    // until the assignment, which is not measured.
     var options =
         BrokerOptions.forTests(folder.resolve("broker"))
             .with("group.consumer.heartbeat.interval.ms", "500");
@@ -51,7 +52,10 @@ final class DistantTakeoverMain implements Callable<Integer> {
     return 0;
   }
 
-  /** The protocols run at the same time, because they mostly wait for the network. */
+  /**
+   * Measures and prints the takeovers for one round-trip time. The group protocols are measured
+   * concurrently, because they mostly wait for the network.
+   */
   private void measure(BenchBroker kafka, int millis, Path folder, ExecutorService threads)
       throws IOException, InterruptedException, ExecutionException {
     try (var relay = BrokerRelay.distant(kafka.servers(), Duration.ofMillis(millis), threads)) {

@@ -3,9 +3,9 @@ package io.hamstring.bench;
 import java.util.stream.DoubleStream;
 
 /**
- * The median of the rounds, and an interval that contains the true median with a probability of at
- * least 90 %. The bounds are two of the rounds, so they assume no distribution. With fewer than
- * five rounds there is no such interval, and the bounds are NaN.
+ * The median of a benchmark's rounds, with a confidence interval of at least 90 % for the true
+ * median. The bounds are the results of two of the rounds, so no particular distribution is
+ * assumed. With fewer than five rounds there is no such interval, and the bounds are NaN.
  */
 record Estimate(double median, double low, double high) {
 

@@ -152,7 +152,10 @@ record LookupBenchmark(
     printRatio(HASH_MAP + " (CPU)", rounds.ratio(TABLE, HASH_MAP, LightLoad::cores), 1.3, false);
   }
 
-  /** Returns whether the lookup table has missed no row. */
+  /**
+   * Runs a {@link TableRaceMeasurement} with a plain and a transactional writer. Returns whether
+   * Hamstring's lookup table found every row.
+   */
   boolean race(int writes) throws IOException {
     boolean isComplete = true;
     for (boolean isTransactional : List.of(false, true)) {

@@ -37,7 +37,10 @@ final class NewWorkerMain implements Callable<Integer> {
 
   private static final int BACKLOG = 2_000_000;
 
-  /** A default pod's state store holds at least this many IDs. */
+  /**
+   * The maximum number of events in the {@code TRAFFIC} part. The state store of a default pod can
+   * hold the IDs of this many events.
+   */
   private static final int MAX_EVENTS = 300_000;
 
   private static final int LISTED_THREADS = 8;

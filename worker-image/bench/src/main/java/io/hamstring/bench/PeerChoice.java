@@ -8,16 +8,19 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The first phase of a workload, which finds each peer's best settings in short runs. The measured
- * rounds then have few candidates, so the machine's speed changes less within one round.
+ * The first phase of a workload, which uses short runs to find the best settings of each peer. A
+ * peer is an implementation that Hamstring is compared with, such as Kafka Streams. Dropping the
+ * other settings keeps the measured rounds short, so the machine's speed changes less within a
+ * round.
  *
- * @param ratiosOf compares our runs with the best peers of these rounds
+ * @param ratiosOf computes the ratios between Hamstring's candidates and the best peers from the
+ *     given rounds
  */
 record PeerChoice<R>(RoundRunner<R> runner, Function<List<List<R>>, List<Ratio>> ratiosOf) {
 
   /**
-   * Returns our candidates and the best peers, which are those that a ratio refers to. If no ratio
-   * refers to a peer, all entries are kept.
+   * Returns Hamstring's candidates and the best peers. A peer is among the best if it is the {@link
+   * Ratio#reference} of a ratio. If that is true of no peer, all entries are returned.
    */
   List<Entry<R>> choose(List<Entry<R>> entries, Schedule schedule) throws IOException {
     if (schedule.choiceRounds() == 0 || entries.stream().noneMatch(PeerChoice::isPeer)) {
@@ -32,7 +35,10 @@ record PeerChoice<R>(RoundRunner<R> runner, Function<List<List<R>>, List<Ratio>>
         : entries;
   }
 
-  /** Whether it is one of several settings of Kafka Streams or of the bare loop. */
+  /**
+   * Whether the entry is one of the alternative configurations of Kafka Streams or of the {@link
+   * PlainLoop}.
+   */
   private static boolean isPeer(Entry<?> entry) {
     return entry.name().contains(StreamsCandidate.PREFIX)
         || entry.name().startsWith(PlainLoop.SERIAL_100);

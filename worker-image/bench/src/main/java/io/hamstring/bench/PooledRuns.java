@@ -73,9 +73,10 @@ record PooledRuns(List<BenchmarkReport> runs) {
   }
 
   /**
-   * The page with these tables in place of those that have the same headers.
+   * Returns the Markdown page with each of its tables replaced by the table from {@link #tables}
+   * that has the same header.
    *
-   * @throws IllegalArgumentException if it lacks one of them
+   * @throws IllegalArgumentException if the page lacks one of the tables
    */
   String writtenInto(String page) {
     var changed = page;

@@ -15,14 +15,18 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * One of our figures divided by that of the best peer or of another build in the same round, or by
- * the throughput limit of the called service.
+ * One of Hamstring's measurements divided by a reference value, and the goal for that ratio. The
+ * reference is the best competing candidate or another build in the same round, or the throughput
+ * limit of the called service.
  *
  * @param reference the name of the divisor
  */
 record Ratio(String name, Estimate estimate, String reference, Goal goal) {
 
-  /** A change may cost at most a tenth of the baseline's speed. */
+  /**
+   * The minimum throughput relative to the baseline build: a change is allowed to cost at most 10
+   * %.
+   */
   private static final double MIN_SHARE_OF_BASELINE = 0.9;
 
   private static final double MAX_COST_OF_BASELINE = 1.1;
@@ -228,8 +232,9 @@ record Ratio(String name, Estimate estimate, String reference, Goal goal) {
   }
 
   /**
-   * Compares both latency and transaction rate with the same Streams configuration, because more
-   * transactions easily lower the latency.
+   * Compares the latency and the transaction rate with those of the Kafka Streams configuration
+   * that has the lowest latency. Both are compared because committing more often is an easy way to
+   * lower the latency.
    */
   private static Stream<Ratio> toStreams(Rounds<Latency> runs, String prefix) {
     var ours = prefix + LibraryCandidate.DEFAULT;

@@ -25,8 +25,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures how long a new member on a slow network takes to restore one key in each of many
- * partitions, and to commit a record of each. Both builds continue the same counts.
+ * Measures how long a new group member on a slow network takes to restore many partitions with one
+ * key each, and to commit one record per partition. This build and the optional baseline build use
+ * the same group, and continue each other's counts.
  */
 @Command(
     name = "restore",

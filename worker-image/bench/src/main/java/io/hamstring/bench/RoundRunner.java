@@ -54,8 +54,8 @@ record RoundRunner<R>(
                         Map.Entry::getKey, run -> speed.applyAsDouble(run.getValue()))),
             (double) (compilingNanos() - compiledBefore) / (System.nanoTime() - startedAt));
       }
-      // Reversing keeps adjacent candidates adjacent, and drift in the machine's speed favors
-      // neither of them.
+      // Reverse the order, so that drift in the machine's speed favors no candidate. Unlike
+      // shuffling, this keeps the same candidates next to each other.
       Collections.reverse(order);
     }
     return rounds;

@@ -13,7 +13,10 @@ import java.time.Duration;
 record Schedule(
     int choiceRounds, WarmUp.Length warmUpRounds, int rounds, Duration warmUp, Duration window) {
 
-  /** Three rounds, so that their median excludes the round with a cold JVM. */
+  /**
+   * The number of rounds of the {@link PeerChoice}. With three, the median excludes the round with
+   * a cold JVM.
+   */
   private static final int CHOICE_ROUNDS = 3;
 
   private static final Duration CHOICE_WINDOW = Duration.ofSeconds(1);
@@ -24,8 +27,8 @@ record Schedule(
   private static final Duration NEW_JVM_WARM_UP = Duration.ofSeconds(25);
 
   /**
-   * A shorter warm-up for comparing two new worker JVMs with each other, which need not be fully
-   * compiled.
+   * A shorter warm-up for workloads that only compare two new worker JVMs with each other. In that
+   * comparison, JIT compilation does not have to be complete.
    */
   private static final Duration NEW_JVM_PAIR_WARM_UP = Duration.ofSeconds(10);
 
@@ -37,7 +40,10 @@ record Schedule(
    */
   private static final WarmUp.Length FIRST_WORKLOAD_WARM_UP = new WarmUp.Length(2, 8);
 
-  /** Workloads that wait for a service vary less, so they have fewer rounds with longer windows. */
+  /**
+   * The schedule for a workload. Workloads that wait for a service vary less, so they have fewer
+   * rounds with longer windows.
+   */
   static Schedule of(Workload workload, int rounds, Duration window, boolean isFirst) {
     var steady = isFirst ? FIRST_WORKLOAD_WARM_UP : UNTIL_STEADY;
     int fewer = (rounds + 1) / 2;
@@ -55,7 +61,10 @@ record Schedule(
     };
   }
 
-  /** The smoke run compares the speed of the transform, and runs each other workload once. */
+  /**
+   * The schedule for a smoke run, which compares speeds only in the transform workload and runs
+   * every other workload once.
+   */
   Schedule forSmokeRun(Workload workload) {
     return workload == Workload.TRANSFORM
         ? withWarmUpRounds(2)

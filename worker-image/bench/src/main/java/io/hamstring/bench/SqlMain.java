@@ -34,8 +34,8 @@ final class SqlMain implements Callable<Integer> {
   private static final int MIN_RECORDS = 10_000;
 
   /**
-   * The JDBC URL options to compare. In order, the statement is prepared for each batch, once, or
-   * never, or is rewritten to insert several records.
+   * The JDBC URL options to compare. The first three prepare the statement for each batch, only
+   * once, and never. The last one makes the driver rewrite batches as multi-row inserts.
    */
   private static final List<String> URL_OPTIONS =
       List.of(
@@ -56,10 +56,11 @@ final class SqlMain implements Callable<Integer> {
   @Spec private CommandSpec command;
 
   /**
-   * The runs of one round. The sink's batches are not always full, because they have a timeout.
+   * The speeds measured in one round. The sink's batches are not always full, because they have a
+   * timeout, so the plain consumer runs with two batch sizes.
    *
-   * @param equal the plain consumer with the mean batch size of the sink's latest run
-   * @param full the plain consumer with full batches
+   * @param equal the plain consumer's speed with the mean batch size of the sink's latest run
+   * @param full the plain consumer's speed with full batches
    */
   private record Round(SqlRuns.Speed sink, SqlRuns.Speed equal, SqlRuns.Speed full) {
 

@@ -131,7 +131,10 @@ final class StateTakeoverMain implements Callable<Integer> {
     }
   }
 
-  /** Writes the tombstones that compaction retains for keys that expired within the last day. */
+  /**
+   * Adds tombstones to the changelog. They simulate keys that expired within the last day, whose
+   * tombstones compaction still retains.
+   */
   private void writeTombstones() {
     var changelog = ChangelogTopics.name("stateful", "in");
     kafka.write(

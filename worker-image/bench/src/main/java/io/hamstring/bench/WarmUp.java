@@ -39,10 +39,10 @@ final class WarmUp {
   }
 
   /**
-   * Takes the result of a round.
+   * Records the result of a warm-up round.
    *
-   * @param speeds of each candidate; higher is better
-   * @param compilingShare the part of the round in which the JVM has compiled code
+   * @param speeds the speed of each candidate; higher is better
+   * @param compilingShare the JIT compilation time as a fraction of the round's duration
    */
   void roundEnded(Map<String, Double> speeds, double compilingShare) {
     rounds++;

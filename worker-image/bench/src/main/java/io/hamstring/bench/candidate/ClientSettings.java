@@ -16,8 +16,9 @@ import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.MetricsReporter;
 
 /**
- * The settings of the recovery core's Kafka clients that affect speed. All other candidates get
- * them too. They are read from running clients, so a changed default reaches every candidate.
+ * The speed-related settings of the Kafka clients in Hamstring's library. All other candidates use
+ * the same settings. The settings are read from running clients, so a changed default automatically
+ * applies to every candidate.
  */
 public record ClientSettings(Map<String, String> consumer, Map<String, String> producer) {
 
@@ -31,12 +32,15 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
               + "|max\\.poll\\.records|enable\\.metrics\\.push");
 
   /**
-   * The observed settings of the consumer and the producer, keyed by a setting that only that kind
-   * of client has.
+   * The settings captured by {@link Observer}. The consumer's are stored under {@code group.id},
+   * and the producer's under {@code transactional.id}.
    */
   private static final Map<String, Map<String, String>> OBSERVED = new ConcurrentHashMap<>();
 
-  /** Starts a processor with default settings on an empty topic, and reads those of its clients. */
+  /**
+   * Starts a processor with default settings on an empty topic, and returns the settings of its
+   * Kafka clients.
+   */
   public static ClientSettings ofLibrary(String servers, String topic, Path folder)
       throws IOException {
     var processor =
@@ -51,7 +55,9 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
     return new ClientSettings(OBSERVED.get(GROUP_ID), OBSERVED.get(TRANSACTIONAL_ID));
   }
 
-  /** The same settings, but a peer keeps its own default for {@code linger.ms}. */
+  /**
+   * A copy without {@code linger.ms}, so that the candidate uses its own default for that setting.
+   */
   ClientSettings withoutLinger() {
     var others = new TreeMap<>(producer);
     others.remove("linger.ms");
@@ -96,7 +102,8 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
               relevant.put(name, value.toString());
             }
           });
-      // Restore the recovery core's default, which this reporter replaced.
+      // Reset metric.reporters to the library's default, which is empty. The observed value names
+      // this reporter.
       relevant.put(REPORTERS, "");
       for (var kind : List.of(GROUP_ID, TRANSACTIONAL_ID)) {
         if (settings.containsKey(kind)) {

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 
-/** The recovery core, through the public API of the library, with a pod's group protocol. */
+/**
+ * A candidate that runs Hamstring through the public API of its library, with the same group
+ * protocol as a worker pod.
+ */
 public record LibraryCandidate(String name, Starter starter) implements Candidate {
 
   public static final String DEFAULT = "default";
@@ -27,7 +30,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
   /** The name prefix of candidates that commit every 10 ms. */
   public static final String FAST = "10ms-";
 
-  /** Starts a processor whose topics are set. */
+  /** Starts a processor from a builder whose topics are already set. */
   public interface Starter {
     ExactlyOnceProcessor start(Builder builder, CopyTask task) throws IOException;
   }
@@ -49,7 +52,10 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
         PARALLEL, (builder, task) -> builder.parallelRecords(records).start(processor(function)));
   }
 
-  /** A {@link RecordProcessor} with the settings of a new project for malformed records. */
+  /**
+   * A {@link RecordProcessor} that dead-letters malformed records, with the same settings as a
+   * project from {@code hamstring new}.
+   */
   public static Candidate rejecting(String name, UnaryOperator<byte[]> function) {
     return new LibraryCandidate(
         name,

@@ -57,7 +57,10 @@ public final class OtherBuild {
     }
   }
 
-  /** A default pod's JVM with the benchmark, and this checkout's library and compiler flags. */
+  /**
+   * The JVM of a default pod for running the benchmark's classes with this checkout's library and
+   * JIT compiler flags.
+   */
   public WorkerJvm libraryJvm() throws IOException {
     var classPath = new ArrayList<String>();
     MODULES.forEach(module -> classPath.add(classes(module).toString()));

@@ -30,8 +30,8 @@ public record ParallelConsumerCandidate(
     implements Candidate {
 
   /**
-   * True, because parallel-consumer stores completed records beyond the committed offset in the
-   * offset metadata.
+   * Returns true: parallel-consumer can commit the outputs of records beyond the committed offset,
+   * and tracks those records in the offset metadata.
    */
   @Override
   public boolean commitsLaterOutputs() {
@@ -55,7 +55,8 @@ public record ParallelConsumerCandidate(
             .maxConcurrency(records)
             .commitMode(CommitMode.PERIODIC_TRANSACTIONAL_PRODUCER)
             .commitInterval(commitInterval)
-            // Otherwise no call starts while a commit waits for the running ones.
+            // Keep starting new records while a commit waits for the running ones. By default,
+            // processing pauses.
             .allowEagerProcessingDuringTransactionCommit(true)
             .build();
     var processor = ParallelStreamProcessor.createEosStreamProcessor(options);

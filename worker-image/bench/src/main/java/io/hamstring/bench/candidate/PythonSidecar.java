@@ -32,10 +32,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 
 /**
- * A real worker with the memory of a default pod, and a stage in Python on the {@code sidecar.py}
- * that {@code hamstring new} writes.
+ * A candidate that runs a real worker with the memory of a default pod, and a Python stage as its
+ * sidecar. The stage uses the {@code sidecar.py} that {@code hamstring new} writes.
  *
- * @param checkout has the {@code sidecar.py}
+ * @param checkout the source checkout from which {@code sidecar.py} is taken
  */
 public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm jvm)
     implements Candidate {
@@ -95,11 +95,12 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
   }
 
   /**
-   * How fast the same Python code is without HTTP and without a worker. It reads the requests from
-   * memory, parses their JSON, transforms the records and writes the JSON of the answers.
+   * Measures the throughput of the Python transform alone, without HTTP and without a worker. The
+   * script reads the requests from memory, parses their JSON, transforms the records and serializes
+   * the responses.
    *
-   * @param folder for the script and the requests
-   * @param time how long it is measured
+   * @param folder the directory for the script and the requests
+   * @param time the duration of the measurement
    */
   public static double recordsPerSecondFromMemory(Input input, Path folder, Duration time)
       throws IOException {

@@ -56,8 +56,9 @@ public record StreamsCandidate(
   }
 
   /**
-   * This candidate with our producer's settings, with its own {@code linger.ms} of 100, with larger
-   * batches, and with both. The workload decides which is best.
+   * Four variants of this candidate: with Hamstring's producer settings, with the Kafka Streams
+   * default of 100 for {@code linger.ms}, with a larger {@code batch.size}, and with both changes.
+   * Which variant is fastest depends on the workload.
    */
   public List<Candidate> withEachSetting() {
     var ownLinger = clients.withoutLinger();

@@ -18,7 +18,10 @@ enum Arrival {
   SIX_PARTITIONS,
   /** A second sensor, whose clock is ten minutes ahead, also logs half of the queries. */
   TWO_SENSORS,
-  /** Each query is logged by only one of these two sensors, which halves each client's rate. */
+  /**
+   * Each query is logged by only one of two sensors whose clocks are ten minutes apart. This halves
+   * each client's apparent query rate.
+   */
   SPLIT_SENSORS;
 
   private static final int PARTITIONS = 6;

@@ -13,9 +13,10 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Hides slow tunnels and slow malware among many clients of one partition, whose state does not fit
- * into the stores. Within ten minutes, each harmless client asks for one name that leaves an entry
- * in a store: a random host name, a hash, or a domain that does not exist.
+ * Measures whether slow tunnels and slow DGA malware are detected among so many clients of one
+ * partition that their state exceeds the stores' limits. Within ten minutes, each harmless client
+ * queries one name that leaves an entry in a store: a random host name, a hash, or a domain that
+ * does not exist.
  */
 final class LargeNetwork {
 

@@ -3,7 +3,7 @@ package io.hamstring.bench.detection;
 /**
  * A line of a log.
  *
- * @param millis when it reaches the collector, since 1970
+ * @param millis the time at which the line reaches the collector, in milliseconds since 1970
  */
 @SuppressWarnings("ArrayRecordComponent")
 record TimedLine(long millis, byte[] text) {}

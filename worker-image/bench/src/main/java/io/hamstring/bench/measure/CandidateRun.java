@@ -33,7 +33,7 @@ record CandidateRun(BenchBroker broker, Candidate candidate, CopyTask task) {
     if (candidate.writesDeadLetters()) {
       broker.createTopic(task.deadLetterTopic(), 1);
     }
-    // Collect now, so that this run does not pay for the previous run's garbage.
+    // Run the garbage collector now, so that this run does not pay for the previous run's garbage.
     System.gc();
     return new CandidateRun(broker, candidate, task);
   }

@@ -17,11 +17,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
- * Measures the transform at a constant rate: from the moment when a record should be written until
- * a {@code read_committed} consumer has its output. If the writer falls behind, this counts as
- * latency.
+ * Measures the end-to-end latency of the transform at a constant input rate. The latency runs from
+ * a record's scheduled send time until a {@code read_committed} consumer receives its output, so
+ * any delay of the producer counts too.
  *
- * @param warmUp time from the first record of a run to its window
+ * @param warmUp the time from the first record of a run until the measurement starts
+ * @param window the duration of the measurement
  */
 public record LatencyMeasurement(
     BenchBroker broker, Path folder, Input input, Duration warmUp, Duration window) {

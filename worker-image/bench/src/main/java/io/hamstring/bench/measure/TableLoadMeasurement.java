@@ -12,7 +12,10 @@ import java.util.List;
 /** Measures how long a candidate takes to start with a lookup table, and how much heap it keeps. */
 public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input, long heapBefore) {
 
-  /** Measures the heap once, because a stopped candidate's table can stay reachable for a while. */
+  /**
+   * Measures the heap once, as the baseline for all runs. Measuring it before each run would be
+   * wrong, because a stopped candidate's table can stay reachable for a while.
+   */
   public TableLoadMeasurement(BenchBroker broker, Path folder, Input input) {
     this(broker, folder, input, liveHeap());
   }

@@ -17,9 +17,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Counts how often a record misses a row that was written before it. Each row is new, and its order
- * is sent immediately after the row's acknowledgement or commit. All candidates read the same two
- * topics at the same time.
+ * Counts how often a lookup misses a table row that was written before the input record. For each
+ * new row, an order that needs it is sent immediately after the row is acknowledged or committed.
+ * All candidates read the same two topics at the same time.
  *
  * @param merchants a table whose topic is still empty
  */
@@ -41,8 +41,8 @@ public record TableRaceMeasurement(
       for (int number = 0; number < merchants.rows(); number++) {
         write(rows, merchants.rowFor(number), isTransactional);
         write(orders, input.record(topic, number), false);
-        // Wait for the first commit, because a candidate that is still starting would load all
-        // earlier rows.
+        // Wait until every candidate has committed the first order. A candidate that is still
+        // starting would load the rows at startup, and so could not miss them.
         if (number == 0) {
           awaitCommits(runs, 1);
         }

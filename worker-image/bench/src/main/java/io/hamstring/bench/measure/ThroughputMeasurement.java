@@ -22,7 +22,10 @@ public final class ThroughputMeasurement implements AutoCloseable {
    */
   private static final Duration START = Duration.ofMillis(400);
 
-  /** Above this rate, a reader of the output would take CPU time from the candidate. */
+  /**
+   * The highest rate, in records per second, at which progress is measured by reading the output
+   * topic. At higher rates, the reader would take CPU time from the candidate.
+   */
   private static final double MAX_READ_RATE = 20_000;
 
   /** The minimum number of samples: the offset at the start, and two commits. */
@@ -83,8 +86,8 @@ public final class ThroughputMeasurement implements AutoCloseable {
   }
 
   /**
-   * Measures progress by counting outputs, which unlike offsets also include records that a
-   * candidate committed out of order.
+   * Measures the throughput by counting output records. Unlike the committed offsets, this count
+   * includes the records that a candidate committed out of order.
    */
   private Throughput measureOutputs(CandidateRun run, double startSeconds, Duration window) {
     var outputs = new AtomicLong();
@@ -123,8 +126,9 @@ public final class ThroughputMeasurement implements AutoCloseable {
   record Sample(long nanos, long records) {}
 
   /**
-   * Samples each change in progress until the time is over or the whole input is committed. The
-   * time is extended for a candidate that commits too rarely.
+   * Polls {@code progress}, and records a sample whenever its value changes. Stops after {@code
+   * time}, or when the whole input is committed. While there are fewer than {@code minSamples}
+   * samples, polling continues for up to {@link #MAX_EXTENSION} longer.
    */
   private List<Sample> watch(LongSupplier progress, Duration time, int minSamples) {
     var samples = new ArrayList<Sample>();
@@ -148,10 +152,11 @@ public final class ThroughputMeasurement implements AutoCloseable {
   }
 
   /**
-   * The records per second between the first and the last commit, so that neither the start nor the
-   * end of the measurement matters.
+   * The records per second between the first and the last observed commit. The result therefore
+   * does not depend on where the measurement starts or ends between two commits.
    *
-   * @param samples the first one shows the offset at the start, not a new commit
+   * @param samples the first sample is ignored, because it shows the progress at the start rather
+   *     than a new commit
    */
   static double rate(List<Sample> samples) {
     if (samples.size() < MIN_SAMPLES) {

@@ -75,7 +75,10 @@ final class EventStage implements AutoCloseable {
     return kafka.committedOffsets(group).values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Stops the worker, and fails unless its output has each of the first events exactly once. */
+  /**
+   * Stops the worker, and fails unless its output contains exactly the events numbered from 0 to
+   * {@code events} - 1, once each.
+   */
   void finish(int events) {
     worker.stop();
     var seen = new BitSet();

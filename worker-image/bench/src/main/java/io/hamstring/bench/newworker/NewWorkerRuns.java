@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 public record NewWorkerRuns(BenchBroker kafka, Path folder) {
 
   /**
-   * How often each event is repeated in the backlog, so that the IDs of a large backlog fit into a
-   * default pod.
+   * How often each event is repeated in the backlog. Repetition reduces the number of distinct IDs,
+   * so that the state of a large backlog fits into a default pod.
    */
   public static final int COPIES_IN_BACKLOG = 10;
 

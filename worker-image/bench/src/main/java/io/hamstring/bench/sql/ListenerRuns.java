@@ -16,7 +16,10 @@ import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Copies the backlog with one transactional service, in Spring's listener container or a sink. */
+/**
+ * Compares Spring's listener container with Hamstring's JDBC sink. Both copy the backlog by calling
+ * the same transactional Spring service for each record.
+ */
 public record ListenerRuns(SqlRuns runs) {
 
   /** The rows per second of a container with its default settings. */

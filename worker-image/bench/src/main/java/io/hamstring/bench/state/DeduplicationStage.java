@@ -69,7 +69,10 @@ final class DeduplicationStage {
     inputRecords += events;
   }
 
-  /** A stage at offset 0 with a copy of this stage's changelog, which its worker must clear. */
+  /**
+   * Creates a stage that looks as if this one had been rewound: it starts at offset 0, but has a
+   * copy of this stage's changelog. Its worker must clear that state.
+   */
   DeduplicationStage rewoundCopy() {
     var copy = new DeduplicationStage(kafka, folder.getParent());
     try (var producer = kafka.producer(20)) {

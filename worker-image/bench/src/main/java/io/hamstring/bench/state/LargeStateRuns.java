@@ -21,7 +21,10 @@ public final class LargeStateRuns {
   private static final int POD_GIB = 4;
   private static final int CAPACITY_POD_GIB = 2;
 
-  /** More events than fit into half of the heap of the capacity pod. */
+  /**
+   * The number of events sent by {@link #capacity}. Their state exceeds half of the heap of a pod
+   * with {@link #CAPACITY_POD_GIB} GiB.
+   */
   private static final int CAPACITY_EVENTS = 4_100_000;
 
   private final BenchBroker kafka;
@@ -55,7 +58,10 @@ public final class LargeStateRuns {
     }
   }
 
-  /** Each new worker restores all keys and must drop 1,000 duplicates. */
+  /**
+   * Measures how long a new worker of each build takes to restore all keys. The worker must then
+   * drop 1,000 duplicates, which checks the restored state.
+   */
   public void restore(int rounds) throws IOException {
     var stage = filled(keys);
     for (int round = 0; round < rounds; round++) {
@@ -67,7 +73,10 @@ public final class LargeStateRuns {
     stage.requireOutput(keys);
   }
 
-  /** Rewinds one key, which shows the cost of start-up, then a tenth of the keys, then all. */
+  /**
+   * Measures how long a worker takes to clear its state after a rewind. The state has one key,
+   * which shows the startup cost, then a tenth of the keys, then all keys.
+   */
   public void rewind() throws IOException {
     for (int size : List.of(1, keys / 10, keys)) {
       var original = filled(size);
@@ -107,7 +116,10 @@ public final class LargeStateRuns {
     }
   }
 
-  /** Fills a worker with the highest {@code stateMemoryPercent}, which 0.4.0 ignores. */
+  /**
+   * Measures how many keys fit into a worker with the highest allowed {@code stateMemoryPercent}.
+   * Release 0.4.0 ignores that setting.
+   */
   public void capacity() throws IOException {
     for (var build : builds) {
       var stage = new DeduplicationStage(kafka, folder);

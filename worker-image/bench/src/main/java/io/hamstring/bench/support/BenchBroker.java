@@ -59,7 +59,9 @@ public final class BenchBroker implements AutoCloseable {
     return process.pid();
   }
 
-  /** Kills the broker, lets its data folder be changed, and starts it again. */
+  /**
+   * Kills the broker, calls {@code change} with its data directory, and starts the broker again.
+   */
   public void restartAround(Consumer<Path> change) {
     process.kill();
     change.accept(process.dataFolder());
@@ -124,8 +126,8 @@ public final class BenchBroker implements AutoCloseable {
   }
 
   /**
-   * The number of transactions that the producers of a topic have ended. Each one increases its
-   * producer's epoch (KIP-890).
+   * The number of transactions that the producers of a topic have committed or aborted. It is the
+   * sum of the producer epochs, because each transaction increments its producer's epoch (KIP-890).
    */
   public long transactions(String topic) {
     var epochs = new HashMap<Long, Integer>();
@@ -174,7 +176,7 @@ public final class BenchBroker implements AutoCloseable {
   /**
    * A {@code read_committed} consumer at the beginning of a topic.
    *
-   * @param fetchWait how long the broker waits for records; closing takes as long
+   * @param fetchWait the {@code fetch.max.wait.ms}; closing the consumer can take this long too
    */
   public KafkaConsumer<byte[], byte[]> reader(String topic, Duration fetchWait) {
     var reader =

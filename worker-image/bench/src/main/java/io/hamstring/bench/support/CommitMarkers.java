@@ -10,8 +10,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /**
- * Simulates an old log by appending commit markers, which is what compaction leaves of
- * transactions. Real commits would take hours.
+ * Simulates an old compacted topic by appending commit markers to its log file. After compaction,
+ * the markers are all that remains of old transactions. Creating them with real commits would take
+ * hours.
  */
 public final class CommitMarkers {
 
@@ -25,7 +26,10 @@ public final class CommitMarkers {
 
   private CommitMarkers() {}
 
-  /** Repeats the marker at the end of a partition's only segment. The broker must not run. */
+  /**
+   * Appends {@code count} copies of the commit marker that ends a partition's only log segment. The
+   * broker must be stopped.
+   */
   public static void append(Path partitionFolder, int count) {
     var segment = partitionFolder.resolve("00000000000000000000.log");
     try (var out =

@@ -9,15 +9,16 @@ import java.util.TreeMap;
 /**
  * The CPU seconds that a process has used since its start. Requires Linux.
  *
- * @param total includes threads that have ended
- * @param byName of the running threads, by the first 15 characters of their names, without digits
- *     at the end
+ * @param total the time of all threads, including those that have ended
+ * @param byName the time of the running threads, grouped by the first 15 characters of the thread
+ *     name without trailing digits
  */
 public record CpuByThread(double total, Map<String, Double> byName) {
 
   private static final double TICKS_PER_SECOND = 100;
 
-  // Positions in a stat file, counted from the field after the name.
+  // The index of {@code utime} in a {@code /proc} stat file, counted from the field after the
+  // process name.
   private static final int USER_TIME = 11;
   private static final int SYSTEM_TIME = 12;
 

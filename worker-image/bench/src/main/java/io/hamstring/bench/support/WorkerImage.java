@@ -15,7 +15,10 @@ public record WorkerImage(Path checkout, List<String> options) {
 
   private static final String USER_JARS = "/opt/hamstring/jars/*";
 
-  /** What the JVM chooses in a pod with the default memory limit. */
+  /**
+   * The heap sizes and the garbage collector that the JVM chooses in a pod with the default memory
+   * limit.
+   */
   private static final List<String> DEFAULT_POD =
       List.of("-Xmx254m", "-XX:InitialHeapSize=154m", "-XX:+UseSerialGC");
 

@@ -57,7 +57,7 @@ public final class WorkerProcess implements AutoCloseable {
   }
 
   private static WorkerLauncher launcher(Path folder, WorkerSettings settings) throws IOException {
-    // JSON is valid YAML.
+    // Write the YAML configuration as JSON, which is valid YAML.
     return WorkerLauncher.create(
         folder, JSON.writeValueAsString(WorkerConfigFormat.toDocument(settings)));
   }

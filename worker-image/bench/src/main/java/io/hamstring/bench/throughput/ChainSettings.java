@@ -14,7 +14,7 @@ record ChainSettings(String label, WorkerJvm jvm, Tuning tuning, String batchTim
     DEFAULT,
     /** The collector has {@code lookBackLines: 0}. */
     NO_LOOK_BACK,
-    /** No look-back, and the workers compress with LZ4. */
+    /** The collector has {@code lookBackLines: 0}, and the workers compress with LZ4. */
     SAMPLE
   }
 

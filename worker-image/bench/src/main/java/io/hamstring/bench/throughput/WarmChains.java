@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.ObjDoubleConsumer;
 
 /**
- * Measures whole chains after their JVMs have compiled. The chains share a broker and take turns
- * with the same lines, so that a change in the machine's speed affects all of them.
+ * Measures whole chains of DNS stages after a JIT warm-up. The chains share a broker and take turns
+ * processing the same lines, so that a change in the machine's speed affects all of them.
  *
  * @param figures receives the name and the value of each figure, once in each round
  */

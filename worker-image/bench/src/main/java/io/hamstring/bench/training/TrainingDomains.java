@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Splits the training names into label and suffix by fixed rules. The Public Suffix List changes
- * with each version of Guava, and the model and its checksum must not change with it.
+ * Splits the training names into label and suffix by fixed rules instead of by the Public Suffix
+ * List. That list changes with each version of Guava, which would change the model and its
+ * checksum.
  */
 final class TrainingDomains {
 

@@ -23,7 +23,7 @@ public record Input(int valueSize, int keys, boolean hasOrders) {
   /** The minimum value size, because a value begins with its partition and offset. */
   public static final int MIN_VALUE_SIZE = 2 * Integer.BYTES;
 
-  /** A common key prefix, because real keys often share one, which makes them harder to compare. */
+  /** The prefix of all keys. Real keys often share a prefix, which makes them slower to compare. */
   private static final String KEY_PREFIX = "customer-";
 
   public Input(int valueSize, int keys) {
@@ -71,7 +71,8 @@ public record Input(int valueSize, int keys, boolean hasOrders) {
   int keyNumber(Position position) {
     int keysOfPartition = (keys - position.partition() + PARTITIONS - 1) / PARTITIONS;
     var random = new SplittableRandom(position.number());
-    // Orders follow Zipf's law: the frequency of a key falls in proportion to its rank.
+    // The keys of orders follow Zipf's law: a key's frequency is inversely proportional to its
+    // rank.
     int index =
         hasOrders
             ? (int) Math.pow(keysOfPartition + 1, random.nextDouble()) - 1

@@ -60,7 +60,7 @@ public record Merchants(String topic, int rows) {
     }
   }
 
-  /** Writes the order with an additional field, which is null if the category is. */
+  /** Serializes the order with an additional {@code category} field, which can be null. */
   public static byte[] withCategory(ObjectNode order, String category) {
     try {
       return JSON.writeValueAsBytes(order.put(CATEGORY, category));

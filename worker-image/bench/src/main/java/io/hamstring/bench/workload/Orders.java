@@ -43,7 +43,10 @@ public final class Orders {
     return Integer.parseInt(text.substring(START.length(), text.indexOf(',')));
   }
 
-  /** Parses an order, adds a count of {@link Work#increment} as a field, and writes it again. */
+  /**
+   * Parses an order, adds {@code count} as a field, and serializes the order again. The count is in
+   * the format of {@link Work#increment}.
+   */
   public static byte[] withCount(byte[] order, byte[] count) {
     try {
       var parsed = (ObjectNode) JSON.readTree(order);

@@ -12,7 +12,10 @@ public final class SlowService {
 
   private static final Duration USUAL_CALL = Duration.ofMillis(20);
 
-  /** Of this many consecutive records, one at a random position takes {@link #rareCall}. */
+  /**
+   * One record in this many takes {@link #rareCall} instead of the usual time. Its position within
+   * each block of records is random.
+   */
   private static final int RECORDS_PER_RARE_CALL = 100;
 
   private final Duration rareCall;
@@ -38,7 +41,10 @@ public final class SlowService {
     return MAX_CALLS * RECORDS_PER_RARE_CALL * 1e3 / total.toMillis();
   }
 
-  /** A call beyond {@link #MAX_CALLS} waits, so that no candidate can exceed {@link #limit}. */
+  /**
+   * Transforms a value after the delay. Blocks while {@link #MAX_CALLS} other calls are running, so
+   * that no candidate can exceed {@link #limit}.
+   */
   public byte[] call(byte[] value) {
     calls.acquireUninterruptibly();
     try {

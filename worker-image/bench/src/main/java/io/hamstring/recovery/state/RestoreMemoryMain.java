@@ -20,7 +20,7 @@ public final class RestoreMemoryMain {
   /** The only argument is the number of keys. */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     int keys = Integer.parseInt(arguments[0]);
-    // The constructor of 0.4.0 takes no hash seed.
+    // Call the constructor by reflection, because it has no hash seed parameter in release 0.4.0.
     var constructor = LatestChanges.class.getDeclaredConstructors()[0];
     var changes =
         (LatestChanges)

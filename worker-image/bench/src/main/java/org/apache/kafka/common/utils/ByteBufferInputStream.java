@@ -4,8 +4,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * A class that kafka-clients has moved, and that parallel-consumer still requires; see {@link
- * CloseableIterator}.
+ * Replaces a class that kafka-clients has moved, because parallel-consumer still requires it in
+ * this package. See {@link CloseableIterator}.
  */
 public final class ByteBufferInputStream extends InputStream {
 

@@ -4,8 +4,9 @@ import java.io.Closeable;
 import java.util.Iterator;
 
 /**
- * An internal interface that kafka-clients has moved, and that parallel-consumer still implements.
- * With it, parallel-consumer runs on the same clients as all other candidates.
+ * Replaces an internal interface that kafka-clients has moved, because parallel-consumer still
+ * implements it in this package. This lets parallel-consumer use the same kafka-clients version as
+ * all other candidates.
  */
 public interface CloseableIterator<T> extends Iterator<T>, Closeable {
 
