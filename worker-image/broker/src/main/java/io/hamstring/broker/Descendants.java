@@ -6,8 +6,9 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the descendants of a process, which can no longer be looked up after it exits. A daemon
- * that detaches between two scans is missed. Thread-safe.
+ * Tracks the descendants of a process by scanning periodically, because they can no longer be
+ * looked up once that process has exited. A daemon that starts and detaches between two scans is
+ * missed. Thread-safe.
  */
 final class Descendants {
 
@@ -20,7 +21,10 @@ final class Descendants {
     this.root = root;
   }
 
-  /** Scans periodically, because the root process can exit without a signal from this JVM. */
+  /**
+   * Scans every second while the root process is alive. Scanning only before a kill is not enough,
+   * because the root process can also exit by itself.
+   */
   void scanUntilExit() {
     if (root.isAlive()) {
       scan();
@@ -40,7 +44,7 @@ final class Descendants {
   }
 
   private void addDescendantsOf(ProcessHandle process) {
-    // The PID of an exited process may already belong to an unrelated process.
+    // Skip a process that has exited, because its PID may already belong to an unrelated process.
     if (process.isAlive()) {
       process.descendants().forEach(known::add);
     }

@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A PostgreSQL server on a free loopback port. Its data is in a temporary folder until it is
- * closed. PostgreSQL refuses to run as root, so root runs it as {@code nobody}.
+ * A PostgreSQL server on a free loopback port. Its data is in a temporary directory, which {@link
+ * #close} deletes. PostgreSQL refuses to run as root, so if this JVM runs as root, the server runs
+ * as {@code nobody}.
  */
 public final class PostgresServer extends DatabaseServer {
 
@@ -48,7 +49,8 @@ public final class PostgresServer extends DatabaseServer {
     settings.put("listen_addresses", HOST);
     settings.put("port", Integer.toString(port));
     settings.put("unix_socket_directories", "");
-    // Use files, which unlike shared memory are deleted with the directory even after a kill.
+    // Keep dynamic shared memory in files. They are deleted with the data directory, whereas shared
+    // memory segments would remain after a kill.
     settings.put("dynamic_shared_memory_type", "mmap");
   }
 

@@ -46,9 +46,10 @@ public final class RecordJson {
   private RecordJson() {}
 
   /**
-   * Reads a record. A text becomes its UTF-8 bytes, and any other value its JSON text.
+   * Parses a JSON line into a record. A key or value that is a JSON string becomes its UTF-8 bytes,
+   * and any other JSON value becomes its JSON text.
    *
-   * @throws IllegalArgumentException if the line is no record; the message has the remedy
+   * @throws IllegalArgumentException if the line is not a valid record; the message has the remedy
    */
   public static ProducerRecord<byte[], byte[]> parse(String topic, byte[] line) {
     var json = JsonLine.object(line).orElseThrow(() -> noObject(line));
@@ -75,7 +76,10 @@ public final class RecordJson {
     return record;
   }
 
-  /** Whether a line that is about to become a value was probably meant as a whole record. */
+  /**
+   * Whether a line looks like a whole record in this format, or from kcat or rpk. Callers use this
+   * to warn before they send such a line as a plain value.
+   */
   public static boolean looksLikeRecord(byte[] line) {
     return JsonLine.object(line)
         .filter(json -> json.has("key") && json.has("value") || isOfKafkaTool(json))
@@ -95,7 +99,8 @@ public final class RecordJson {
   private static void renameFieldsOfTool(ObjectNode json) {
     json.remove(
         List.of("topic", "firstTopic", "tstype", "broker", "key_schema_id", "value_schema_id"));
-    // rpk leaves out the value of a tombstone.
+    // Take the value from kcat's "payload" field. If that is missing too, the value becomes null,
+    // because rpk omits the value of a tombstone.
     if (!json.has("value") && !json.has("valueBase64")) {
       json.set("value", json.remove("payload"));
     }

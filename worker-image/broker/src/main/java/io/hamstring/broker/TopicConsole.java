@@ -37,8 +37,8 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
 
   /**
-   * How long to wait for further records, because the results of one input arrive in several
-   * transactions.
+   * How long {@link #show} waits for another record before it stops. The results of one input can
+   * arrive in several transactions.
    */
   private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
 

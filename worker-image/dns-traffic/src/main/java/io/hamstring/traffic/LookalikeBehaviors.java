@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Creates harmless software whose questions resemble those of a tunnel. Each client uses a domain
- * of its own, so the number of clients does not help the detector.
+ * Simulates harmless software whose DNS queries resemble those of a tunnel. Each client uses its
+ * own domain, so the detector cannot recognize a domain as harmless by its many clients.
  */
 public final class LookalikeBehaviors {
 
@@ -95,7 +95,7 @@ public final class LookalikeBehaviors {
     };
   }
 
-  /** Resolvers vary the letter case to make forged answers harder. */
+  /** A query with random letter case, which resolvers use to make answers harder to forge. */
   private DnsQuestion randomCase(Random random) {
     var name = new StringBuilder();
     for (char c : (fixed(1, 32) + '.' + fixed(2, 32) + '.' + domain).toCharArray()) {

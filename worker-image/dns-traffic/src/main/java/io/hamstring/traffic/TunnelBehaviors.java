@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates tunnels whose names carry little data or have an unusual form. The variants named after
- * iodine and dnscat2 follow the protocol documents of these tools; the others are made up.
+ * Simulates DNS tunnels whose names carry little data or have an unusual form. The variants named
+ * after iodine and dnscat2 follow the protocol documents of these tools; the others are made up.
  *
- * <p>The id of a behavior is its kind, a colon and its variant. A behavior has a counter, so each
- * client needs its own.
+ * <p>The ID of a behavior has the form {@code kind: variant}. A {@link ClientBehavior} can contain
+ * a counter, so each client needs its own instance.
  */
 public final class TunnelBehaviors {
 
@@ -91,7 +91,10 @@ public final class TunnelBehaviors {
     return tunnel(id, perMinute, types, data.andThen(text -> text + '.' + domain), answer);
   }
 
-  /** Without a domain, dnscat2 puts a tag before the data and asks its server directly. */
+  /**
+   * A tunnel without a domain. In this mode, dnscat2 puts a fixed tag before the data and queries
+   * its server directly.
+   */
   private static ClientBehavior tagged(
       String id, String tag, List<String> types, Function<Random, String> data) {
     return tunnel(id, 60, types, data.andThen(text -> tag + '.' + text), DNSCAT_HEADER);

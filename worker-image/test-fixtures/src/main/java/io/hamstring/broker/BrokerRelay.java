@@ -61,7 +61,10 @@ public final class BrokerRelay implements AutoCloseable {
     byte[] send(byte[] request) throws IOException;
   }
 
-  /** Makes each request take this much longer, so the requests of a connection queue up. */
+  /**
+   * Delays each request by {@code roundTrip}. The requests of a connection are handled one at a
+   * time, so their delays add up.
+   */
   public static Interceptor slowNetwork(Duration roundTrip) {
     return (request, broker) -> {
       Thread.sleep(roundTrip.toMillis());
@@ -83,8 +86,8 @@ public final class BrokerRelay implements AutoCloseable {
    * Starts a relay with a listener for each broker.
    *
    * @param servers the addresses of all brokers, separated by commas
-   * @param tls for both sides, or null
-   * @param threads needs a thread for each broker and each connection
+   * @param tls the TLS context for the connections to both clients and brokers; null for plaintext
+   * @param threads must provide a thread for each broker and each connection
    */
   public BrokerRelay(String servers, SSLContext tls, Interceptor interceptor, Executor threads)
       throws IOException {

@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  * Three brokers, each of which can be isolated from the controllers while it keeps serving clients.
  * An isolated broker becomes a stale leader. Requires Linux, where all of 127.0.0.0/8 is loopback.
  *
- * <p>A controller advertises the same address to all brokers. Each broker therefore resolves that
- * host name to a loopback address of its own, where relays listen on the controllers' ports.
+ * <p>Isolating one broker requires a separate route from each broker to the controllers, but a
+ * controller advertises the same host name to all brokers. Each broker therefore has a hosts file
+ * that resolves this name to a different loopback address. At that address, relays listen on the
+ * controllers' ports.
  */
 public final class IsolatableBrokers implements AutoCloseable {
 
@@ -63,8 +65,8 @@ public final class IsolatableBrokers implements AutoCloseable {
   }
 
   /**
-   * The relays to and from a node. Both directions must be cut, because on Kafka 3.9 the node's
-   * responses would depose each new leader.
+   * The relays to and from a node. Both directions must be cut: on Kafka 3.9, the isolated node's
+   * responses would otherwise make each newly elected controller leader step down.
    */
   private Stream<TcpRelay> relaysAround(int id) {
     var inbound = relaysOfNode.values().stream().map(relays -> relays.get(id - 1));

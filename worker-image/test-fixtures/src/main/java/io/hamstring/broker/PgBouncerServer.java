@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * PgBouncer (the Debian package) in transaction mode, on a free loopback port. Its clients share
- * the sessions of a {@link PostgresServer}, and its files are deleted with that server's.
+ * PgBouncer (the Debian package) in transaction pooling mode, on a free loopback port, in front of
+ * a {@link PostgresServer}. PgBouncer's files are in that server's directory, and are deleted with
+ * it.
  */
 public final class PgBouncerServer extends ServerProcess {
 

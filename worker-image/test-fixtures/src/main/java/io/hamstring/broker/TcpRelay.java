@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Forwards a loopback port to another one. A test can move, close or silence its connections. */
+/**
+ * Forwards TCP connections from one loopback port to another. A test can change the target, close
+ * the connections, or drop their data.
+ */
 public final class TcpRelay implements AutoCloseable {
 
   private final ServerSocket listener;
@@ -24,7 +27,10 @@ public final class TcpRelay implements AutoCloseable {
   private volatile int target;
   private volatile boolean isCutOff;
 
-  /** Opens a relay without a target. It needs one thread, and two for each connection. */
+  /**
+   * Opens a relay that has no target until {@link #forwardTo} is called. The executor must provide
+   * one thread, plus two for each connection.
+   */
   public TcpRelay(Executor threads) {
     this(threads, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
   }
@@ -54,7 +60,10 @@ public final class TcpRelay implements AutoCloseable {
     return this;
   }
 
-  /** Passes each read from a client to the observer, with one character for each byte. */
+  /**
+   * Passes each chunk of data that a client sends to the observer, decoded as ISO 8859-1 (one
+   * character per byte).
+   */
   public void onClientData(Consumer<String> observer) {
     clientData = observer;
   }

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Starts a worker for a test or a benchmark, with the files and variables that its pod would give
- * it. The files outlast a restart.
+ * Starts a worker process for a test or a benchmark, with the files and environment variables that
+ * it would have in a pod. The files are kept when the worker restarts.
  *
- * @param folder for the configuration, the state and the log; its name is that of the pod
- * @param port where the worker answers HTTP requests
+ * @param folder the directory for the configuration, the state and the log; its name is used as the
+ *     pod name
+ * @param port the worker's HTTP port
  */
 public record WorkerLauncher(Path folder, int port) {
 
@@ -105,8 +106,8 @@ public record WorkerLauncher(Path folder, int port) {
   }
 
   /**
-   * The pod's environment variables. Their names are stable released API, so this module repeats
-   * them instead of depending on the contract module.
+   * The pod's environment variables. Their names are a stable, released API, so this module repeats
+   * them instead of depending on the {@code contract} module.
    */
   private Map<String, String> podVariables() {
     return Map.of(
