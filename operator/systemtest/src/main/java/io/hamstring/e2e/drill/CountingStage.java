@@ -8,9 +8,10 @@ import io.hamstring.stage.StatefulRecordProcessor;
 import java.util.Objects;
 
 /**
- * Counts records, and copies them with a {@link FaultyStage}. With {@code layout: new}, it stores
- * state in a format that the old layout cannot read, and rejects all but its first records. It runs
- * in the worker's image, and so uses only the stage API.
+ * A test stage that counts records in its state store, and copies them with a {@link FaultyStage}.
+ * The setting {@code layout: new} simulates a defective version. That version stores its state in a
+ * format that the old version cannot read, and rejects every record after the first five of a
+ * partition. The stage runs in the worker's image, so it uses only the stage API.
  */
 public final class CountingStage implements StatefulRecordProcessor {
 

@@ -33,7 +33,10 @@ final class DeprecatedDrillOptions {
   @Option(names = "--resume", hidden = true)
   private boolean resume;
 
-  /** The types of the options that were given {@code both} or {@code all}. */
+  /**
+   * The enum types of the options that were set to {@code both} or {@code all}. The drill runs once
+   * for each value of such an option.
+   */
   private final Set<Class<?>> everyValue = new HashSet<>();
 
   /** Whether the drill starts with a run that does not count. */
@@ -46,7 +49,7 @@ final class DeprecatedDrillOptions {
     return resume;
   }
 
-  /** Whether no further run may start. */
+  /** Whether the time limit of {@code --within} has passed, so that no further run starts. */
   boolean isTimeOver(Duration elapsed) {
     return within != null && elapsed.compareTo(within) > 0;
   }
@@ -76,7 +79,10 @@ final class DeprecatedDrillOptions {
     return everyValue.contains(chosen.getDeclaringClass()) ? all : List.of(chosen);
   }
 
-  /** Accepts the value {@code both}, and {@code all} for the mode. */
+  /**
+   * Lets an enum option accept {@code both}, or {@code all} in the case of the fault option, to
+   * select several values.
+   */
   static final class EveryValue implements IParameterPreprocessor {
 
     @Override

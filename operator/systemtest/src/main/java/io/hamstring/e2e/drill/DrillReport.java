@@ -76,8 +76,8 @@ final class DrillReport {
   }
 
   /**
-   * The longest takeover in seconds. NaN, which meets no limit, if there is no run or a run had no
-   * takeover.
+   * The longest takeover in seconds. Returns NaN, which fails every comparison with a limit, if
+   * there is no run or if a run had no takeover.
    */
   double worstTakeoverSeconds() {
     var worst =

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Copies records. The settings {@code rejected} and {@code slow} are patterns for those that it
- * rejects, and for those that take {@code slowMillis}. It runs in the worker's image, and so uses
- * only the stage API.
+ * A test stage that copies records. It rejects records that match the regular expression in the
+ * {@code rejected} setting, and delays records that match the {@code slow} setting by {@code
+ * slowMillis}. The stage runs in the worker's image, so it uses only the stage API.
  */
 public final class FaultyStage implements RecordProcessor {
 

@@ -21,11 +21,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Sends ten numbered records a second to {@code NAME-in} of each pipeline, reads {@code NAME-out}
- * and {@code NAME-dead}, and prints the {@link RecordCounts} each second.
+ * Sends ten numbered records per second to the {@code NAME-in} topic of each pipeline, reads {@code
+ * NAME-out} and {@code NAME-dead}, and prints the {@link RecordCounts} every second.
  *
- * <p>Files in a folder control it. {@code NAME.fed} adds a pipeline. While {@code NAME.paused}
- * exists, that pipeline gets no records, and with {@code NAME.skewed} only in its first partition.
+ * <p>Files in a control directory change the traffic. Creating {@code NAME.fed} adds a pipeline.
+ * While {@code NAME.paused} exists, that pipeline receives no records. While {@code NAME.skewed}
+ * exists, all of its records go to partition 0.
  */
 final class NumberedTraffic implements AutoCloseable {
 

@@ -4,14 +4,15 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The outcome of the numbered records of one pipeline. A record waits until it has an output or a
- * dead letter, so a short wait shows that no earlier record is missing. An ID is -1 if there is no
- * such record.
+ * Statistics on the numbered records that were sent to one pipeline. A record is waiting until it
+ * has an output or a dead letter, so a small {@code waitSeconds} proves that no older record is
+ * missing. Components that hold a record ID are -1 if there is no such record.
  *
- * @param slowestMillis the longest time from a record to its output since the previous counts, in
- *     steps of the interval between two records
- * @param waitSeconds how long the first waiting record has waited
- * @param secondWaitSeconds how long the second one has, for a pipeline that has skipped a record
+ * @param slowestMillis the longest time from sending a record to its output since the previous
+ *     counts; its resolution is the interval between two records
+ * @param waitSeconds how long the oldest waiting record has waited
+ * @param secondWaitSeconds how long the second-oldest waiting record has waited; useful if the
+ *     pipeline has skipped a record, which then waits forever
  * @param onlyDead the number of dead letters without an output
  * @param repeated the number of records with more than one output
  * @param thrice the number of records with more than two outputs

@@ -35,7 +35,9 @@ public final class RecordTally {
     deadLetters.add(id);
   }
 
-  /** Returns the counts, and starts a new period for the slowest record. */
+  /**
+   * Returns the current counts, and resets the maximum that is reported as {@code slowestMillis}.
+   */
   public RecordCounts counts(double now) {
     var waiting = ids(id -> !outputs.containsKey(id) && !deadLetters.contains(id));
     var repeated = ids(id -> outputs.getOrDefault(id, 0) > 1);

@@ -9,10 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * Counts records per partition of the chain's first input topic, and rejects a record unless the
- * count equals its offset in that topic, so that no record passes a stage whose state is wrong. The
- * stage with {@code role: first} puts partition and offset before the value, and {@code role:
- * broken} rejects everything.
+ * A test stage that detects wrong state in a chain of stages. It counts the records from each
+ * partition of the chain's first input topic, and rejects a record unless the count equals the
+ * record's offset in that topic. With {@code role: first}, the stage prepends that partition and
+ * offset to the value, for the downstream stages. With {@code role: broken}, it rejects every
+ * record.
  */
 public final class SequenceStage implements StatefulRecordProcessor {
 

@@ -14,11 +14,17 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Copies records, and injects the faults requested by files in the {@code config.faults} directory.
- * With {@code delay}, each record takes the number of milliseconds in the file. With {@code cost},
- * that time also blocks the worker's other partitions. With {@code leak}, the stage fills its
- * memory, and with {@code reject} it rejects the records of partition 0. The files {@code
- * leak-once} and {@code reject-once} trigger their fault once.
+ * A test stage that copies records and injects faults. A fault is active while a file with its name
+ * exists in the {@code config.faults} directory:
+ *
+ * <ul>
+ *   <li>{@code delay}: each record takes the number of milliseconds in the file.
+ *   <li>{@code cost}: like {@code delay}, but the worker's other partitions are blocked meanwhile.
+ *   <li>{@code leak}: the stage fills the heap.
+ *   <li>{@code reject}: the stage rejects the records of partition 0.
+ * </ul>
+ *
+ * <p>The files {@code leak-once} and {@code reject-once} trigger their fault once.
  */
 public final class TroubledStage implements RecordProcessor {
 

@@ -20,8 +20,8 @@ enum Fault {
   BAD_CHANGE(Target.VERSION, 30, 90),
   SUSPEND(Target.SUSPENSION, 10, 80),
   /**
-   * This fault runs alone, because a worker that dies during it leaves a transaction that requires
-   * manual intervention.
+   * This fault never overlaps with another, because a worker that dies during it leaves a
+   * transaction that requires manual intervention.
    */
   LOSE_LEADERS(Target.BROKERS, 70, 70),
   /** Only for {@link BrokerDrill}. */
@@ -50,7 +50,10 @@ enum Fault {
     VERSION(60),
     SUSPENSION(300);
 
-    /** The pause after a fault, which keeps JVM restarts rare enough for two cores. */
+    /**
+     * The minimum pause between two faults with this target. It keeps JVM restarts rare enough for
+     * a machine with two cores.
+     */
     final int restSeconds;
 
     Target(int restSeconds) {

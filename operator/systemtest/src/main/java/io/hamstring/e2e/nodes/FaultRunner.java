@@ -34,7 +34,10 @@ final class FaultRunner {
     this.waiting = new ArrayList<>(schedule);
   }
 
-  /** A fault is postponed while an earlier one with the same target takes longer than planned. */
+  /**
+   * Collects the faults that have ended, and starts those that are due at {@code now}. A fault is
+   * postponed while another fault with the same target is still running.
+   */
   void advanceTo(double now) throws IOException {
     for (var fault : List.copyOf(running.values())) {
       if (!fault.process().isAlive()) {

@@ -24,7 +24,10 @@ final class FaultSchedule {
 
   private FaultSchedule() {}
 
-  /** Draws from a shuffled stack, so that a run has every kind of fault. */
+  /**
+   * Generates a random schedule. Faults are taken from a shuffled list of all kinds rather than
+   * chosen independently, so that a run contains every kind.
+   */
   static List<Entry> draw(long seed, int totalSeconds) {
     var random = new Random(seed);
     var entries = new ArrayList<Entry>();

@@ -18,12 +18,15 @@ final class NodesRun {
   private static final Duration STEP = Duration.ofMillis(100);
 
   /**
-   * The time limit for recovery, which must exceed the twelve minutes that RepeatedMembershipLoss
-   * stays active after its cause.
+   * The time limit for the pipeline's recovery. It must exceed twelve minutes, because the {@code
+   * RepeatedMembershipLoss} condition stays true that long after its cause has ended.
    */
   private static final double MAX_RECOVERY_SECONDS = 780;
 
-  /** How long the pipeline must stay healthy, and without a further output. */
+  /**
+   * How long the pipeline must stay healthy, with all expected outputs received and no extra
+   * output, before the run ends.
+   */
   private static final double CALM_SECONDS = 10;
 
   private static final double MIN_STALL_SECONDS = 3;
@@ -36,8 +39,8 @@ final class NodesRun {
   private final SpanRecorder conditions = new SpanRecorder();
 
   /**
-   * For each record that was the oldest without an output, its wait in seconds, keyed by its send
-   * time.
+   * Maps a record's send time to the number of seconds that it waited for its output. Contains only
+   * records that were at some point the oldest one without an output.
    */
   private final NavigableMap<Double, Double> waitsSinceSending = new TreeMap<>();
 
@@ -62,7 +65,10 @@ final class NodesRun {
     return problems(List.of());
   }
 
-  /** The longest time from sending to the output, of the records around this fault. */
+  /**
+   * The longest time in seconds from sending a record to its output, among the records sent during
+   * this fault or shortly before it.
+   */
   double longestWait(Span fault) {
     return waitsSinceSending.subMap(fault.from() - MIN_STALL_SECONDS, fault.to()).values().stream()
         .reduce(0.0, Math::max);

@@ -12,7 +12,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Disturbs the only pipeline of the namespace {@code default}, and judges what it does. */
+/**
+ * Injects faults into a cluster, and checks the output and status of the only pipeline in the
+ * {@code default} namespace.
+ */
 @Command(name = "nodes-test")
 public final class NodesTestMain implements Callable<Integer> {
 

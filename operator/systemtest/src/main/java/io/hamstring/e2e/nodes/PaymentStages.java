@@ -18,7 +18,10 @@ public final class PaymentStages {
 
   private PaymentStages() {}
 
-  /** Drops every tenth payment. It is slow, so that most faults meet running calls. */
+  /**
+   * Drops every tenth payment. The stage is deliberately slow, so that most faults happen while it
+   * is processing a record.
+   */
   public static final class Check implements RecordProcessor {
 
     private static final long MAX_MILLIS = 400;

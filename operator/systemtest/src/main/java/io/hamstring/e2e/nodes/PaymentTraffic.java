@@ -86,7 +86,10 @@ public final class PaymentTraffic implements AutoCloseable {
     return "account-" + payment % ACCOUNTS;
   }
 
-  /** What is wrong with a copy of all outputs, whose lines have the form {@code key|value}. */
+  /**
+   * Checks a copy of the whole output, such as a database table, and returns the first problem.
+   * Each line has the form {@code key|value}.
+   */
   public Optional<String> checkCopy(Stream<String> lines) {
     var ofCopy = new PaymentModel();
     LongStream.rangeClosed(1, sent).forEach(payment -> ofCopy.onSent(accountOf(payment), payment));
@@ -111,7 +114,10 @@ public final class PaymentTraffic implements AutoCloseable {
         : model.onOutput(record.key(), record.value());
   }
 
-  /** When Kafka has accepted the first payment whose output is missing. */
+  /**
+   * The time at which Kafka acknowledged the oldest payment whose output is missing; empty if there
+   * is no such payment, or it is not acknowledged yet.
+   */
   OptionalDouble waitingSince() {
     return model.oldestWaiting().stream()
         .filter(acknowledgedAt::containsKey)

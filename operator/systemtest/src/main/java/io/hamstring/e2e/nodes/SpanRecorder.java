@@ -6,13 +6,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Turns samples of what is going on into spans. Not thread-safe. */
+/**
+ * Turns periodic samples of the active stalls or conditions into {@link Span}s. Not thread-safe.
+ */
 final class SpanRecorder {
 
   private final List<Span> ended = new ArrayList<>();
   private final Map<String, Span> open = new LinkedHashMap<>();
 
-  /** Begins or continues a span for each name, which keeps its first detail. Ends all others. */
+  /**
+   * Starts or extends a span for each name in {@code detailsByName}, and ends all other open spans.
+   * A span keeps the detail from its first sample.
+   */
   void sample(double now, Map<String, String> detailsByName) {
     open.replaceAll((name, span) -> new Span(name, span.from(), now, span.detail()));
     for (var name : List.copyOf(open.keySet())) {

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What has happened in a run.
+ * The faults, stalls and status conditions of a run.
  *
- * @param stalls the times in which the oldest record without an output stayed the same
- * @param conditions the times in which a condition was not as in a healthy pipeline
+ * @param stalls the periods in which the same record remained the oldest one without an output
+ * @param conditions the periods in which a condition differed from its value in a healthy pipeline
  */
 record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
 
@@ -27,8 +27,8 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
     var messages = new HashMap<String, String>();
     for (var condition : conditions) {
       var usual = NORMALLY_TRUE.contains(condition.type) ? "True" : "False";
-      // Hide other Unknown conditions, because Healthy represents the many that become Unknown
-      // together.
+      // Skip conditions that are Unknown, except for those in NORMALLY_TRUE. Many conditions become
+      // Unknown at once, and Healthy=Unknown stands for all of them.
       var isShown = NORMALLY_TRUE.contains(condition.type) || !"Unknown".equals(condition.status);
       if (isShown && (!usual.equals(condition.status) || SUSPENDED.equals(condition.reason))) {
         messages.put(
@@ -40,8 +40,8 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
   }
 
   /**
-   * The stalls longer than a minute whose cause was not reported by a condition within their first
-   * minute.
+   * The stalls that lasted longer than a minute, and whose cause no status condition reported
+   * during that first minute.
    */
   List<Span> unreportedStalls() {
     return stalls.stream()
@@ -51,8 +51,9 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
   }
 
   /**
-   * Whether a condition reported the stall's cause in time. Faults from the minute before the stall
-   * count too, because their effects can outlast them.
+   * Whether a status condition that fits one of the injected faults was active during the stall's
+   * first minute. Faults from the minute before the stall are considered too, because their effects
+   * can outlast them.
    */
   private boolean isReported(Span stall) {
     var deadline = stall.from() + MAX_UNREPORTED_SECONDS;

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The process of one container start, as seen from its node. Reading it fails once the container
- * has exited.
+ * The process of one run of a container, read from {@code /proc} on its node. Reading fails once
+ * the container has exited.
  */
 public record ContainerProcess(ProcessHandle handle) {
 
@@ -26,7 +26,7 @@ public record ContainerProcess(ProcessHandle handle) {
             () -> new IllegalStateException("the container " + container.getName() + " has ended"));
   }
 
-  /** A number of the kernel's status file, such as {@code Threads}. Sizes are KiB. */
+  /** A numeric field of {@code /proc/PID/status}, such as {@code Threads}. Sizes are in KiB. */
   public long status(String field) {
     return read(file("status"))
         .lines()
@@ -55,7 +55,7 @@ public record ContainerProcess(ProcessHandle handle) {
         .join();
   }
 
-  /** Reads a file of the container, by its absolute path there. */
+  /** Reads a file by its absolute path inside the container. */
   String readFile(String path) throws IOException {
     return Files.readString(file("root" + path));
   }
@@ -85,7 +85,7 @@ public record ContainerProcess(ProcessHandle handle) {
     return Path.of("/proc/" + handle.pid(), name);
   }
 
-  /** Empty if the process or thread has ended. */
+  /** Reads a file in {@code /proc}; returns an empty string if the process or thread has ended. */
   private static String read(Path file) {
     try {
       return Files.readString(file);

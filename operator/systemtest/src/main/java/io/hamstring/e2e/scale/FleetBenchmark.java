@@ -21,14 +21,14 @@ final class FleetBenchmark {
   private static final int EDITS = 100;
 
   /**
-   * The limit for fencing: a tenth of the session timeout, after which Kafka would remove a dead
-   * worker without fencing.
+   * The time limit for fencing a dead worker. It is a tenth of the 45-second session timeout, which
+   * is how long Kafka would take to remove the worker without fencing.
    */
   private static final int MAX_FENCING_MILLIS = 4_500;
 
   /**
-   * The limit for a restart. A new operator keeps the conditions of a pipeline that it has not yet
-   * polled for this long.
+   * The time limit for an operator restart. It equals the time for which a new operator keeps a
+   * pipeline's previous conditions while it has not yet polled that pipeline.
    */
   private static final int MAX_RESTART_SECONDS = 300;
 
@@ -60,7 +60,8 @@ final class FleetBenchmark {
         pauses.getCount(),
         pauses.getSum() / 1000,
         pauses.getMax());
-    // Each Kafka user needs two clients. A thread per request would far exceed the limit.
+    // Allow two threads per Kafka user, because each user needs two Kafka clients. An operator that
+    // started a thread per request would far exceed this limit.
     limits.check("started threads", operator.startedThreads(), 1_000 + 2 * clients());
     limits.check(
         "heap after a collection, MiB", operator.liveHeapMebibytes(), 64 + options.pipelines);
@@ -72,8 +73,8 @@ final class FleetBenchmark {
     out.println("from a closed connection to the fenced worker, ms: " + millis);
     long slowest = Collections.max(millis);
     limits.check("slowest fencing, ms", slowest, MAX_FENCING_MILLIS);
-    // With so few killed workers, fencing rarely coincides with a long GC pause, so print the worst
-    // case.
+    // Also print the worst case, in which fencing coincides with the longest GC pause. So few
+    // workers are killed that this rarely happens in a run.
     out.printf(
         Locale.ROOT, "slowest fencing plus longest pause: %.0f ms%n", slowest + pauses.getMax());
     out.println("at the end: " + operator.size());
@@ -109,7 +110,8 @@ final class FleetBenchmark {
           seconds,
           steady.healthy(),
           cpu,
-          // A shared client's polls cover all of its pipelines, so their cost is not constant.
+          // With a shared admin client, do not subtract the cost of polling. Each poll then covers
+          // all pipelines, so its cost is not constant.
           options.hasSharedAdmin ? "" : withoutPolls(cpu, polls, perPoll),
           operator.size());
     }
@@ -181,8 +183,9 @@ final class FleetBenchmark {
     out.printf(
         "restart: all healthy after at most %d s; no connection to %d workers yet%n",
         since(began).toSeconds(), fleet.servers().unwatchedWorkers());
-    // A pipeline can be healthy before its workers are polled, and no kubelet here reports their
-    // deaths, so wait for the connections.
+    // Wait until the operator has connected to the workers that will be killed; a pipeline can be
+    // healthy before that. This cluster has no kubelet to report a worker's death, so the operator
+    // relies on these connections to detect it.
     Waiting.until(
         "the operator's connections to the workers that will be killed",
         CHECK_INTERVAL,

@@ -45,8 +45,8 @@ public final class FleetMain implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     var security = security();
-    // Use a long timeout, because the client retries a timed-out request, which would cause a
-    // conflict.
+    // Use a long request timeout. The Kubernetes client retries a request that timed out, and the
+    // retry would fail with HTTP 409 (Conflict) if the first attempt had succeeded.
     var config = new ConfigBuilder(Config.autoConfigure(null)).withRequestTimeout(60_000).build();
     try (var broker = BrokerProcess.start(brokerOptions().with(security));
         var admin = Admin.create(Map.of("bootstrap.servers", broker.internalServers()));

@@ -18,15 +18,18 @@ import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * Makes simulated workers static members of their groups. It sends the requests itself, because
- * thousands of consumers would take the CPU from the operator. The broker needs a session timeout
- * that is longer than the benchmark.
+ * Makes simulated workers static members of their consumer groups. This class sends the heartbeat
+ * requests directly, because thousands of real consumers would take CPU time from the operator. The
+ * broker's session timeout must be longer than the benchmark.
  */
 record GroupJoiner(String broker) {
 
   private static final int TIMEOUT_MS = 60_000;
 
-  /** Returns when each worker has its partition, so the operator must have created the topics. */
+  /**
+   * Joins the workers to their groups, and blocks until each has been assigned its partition. The
+   * operator must already have created the topics.
+   */
   void join(List<SimulatedWorker> workers) {
     var address = URI.create("kafka://" + broker);
     var waiting = new ArrayList<>(workers.stream().map(GroupJoiner::firstHeartbeat).toList());

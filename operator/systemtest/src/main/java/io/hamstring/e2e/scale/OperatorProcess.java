@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The process of one start of the operator's container, as seen from the node. Reading it fails
- * once the container has exited.
+ * The process of one run of the operator's container, observed from its node. Reading fails once
+ * the container has exited.
  */
 record OperatorProcess(ContainerProcess process) {
 
@@ -41,7 +41,10 @@ record OperatorProcess(ContainerProcess process) {
     }
   }
 
-  /** Waits until the container is ready after so many restarts. */
+  /**
+   * Waits until the operator's container is ready and has restarted {@code restarts} times. Fails
+   * if it has restarted more often.
+   */
   static OperatorProcess await(KubernetesClient client, int restarts) {
     var container =
         Waiting.forValue(
@@ -126,8 +129,9 @@ record OperatorProcess(ContainerProcess process) {
   }
 
   /**
-   * The number of threads started so far, read from the highest thread number. The JVM starts a new
-   * thread for the first diagnostic command.
+   * The number of threads that the operator has started so far, read from the highest thread number
+   * in a thread dump. The count includes the thread that the JVM starts for the first diagnostic
+   * command.
    */
   long startedThreads() throws IOException {
     return largestNumber("Thread.print", "\" #(\\d+) ");

@@ -23,7 +23,7 @@ import java.util.Map;
  */
 record SimulatedWorker(Incarnation id, String group, String input, InetSocketAddress address) {
 
-  /** Its pod, with the status that a kubelet would report. */
+  /** The worker's pod, with the status that a kubelet would report. */
   Pod podFrom(PodTemplateSpec template) {
     return new PodBuilder()
         .withNewMetadataLike(template.getMetadata())

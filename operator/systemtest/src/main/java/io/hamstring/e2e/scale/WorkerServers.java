@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Answers the operator for the simulated workers, each of which has its own loopback address. */
+/**
+ * Serves the HTTP endpoints of the simulated workers to the operator. Each worker has its own
+ * loopback address.
+ */
 final class WorkerServers implements AutoCloseable {
 
   private static final ObjectMapper JSON = Mappers.acrossReleases().build();
@@ -68,7 +71,10 @@ final class WorkerServers implements AutoCloseable {
     }
   }
 
-  /** Whether the operator has opened the connection that tells it of the worker's death. */
+  /**
+   * Whether the operator has connected to the worker's {@code /livez} endpoint. The operator
+   * detects the worker's death when that connection closes.
+   */
   boolean isWatched(SimulatedWorker worker) {
     return watched.contains(worker.address());
   }

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Pipelines that come and go, each with a name, topics, a Secret and a Kafka user of its own. */
+/**
+ * Creates and deletes short-lived pipelines, each with its own name, topics, Secret and Kafka user.
+ */
 record BriefPipelines(KubernetesClient client) {
 
   /**
-   * The number of pipelines created per minute. Only one of them has a worker, because two cores
-   * cannot start a worker for each alongside the other work.
+   * The number of pipelines created per minute. Only one of them has a worker, because a machine
+   * with two cores cannot start more workers alongside the rest of the test.
    */
   static final int PER_MINUTE = 5;
 

@@ -22,8 +22,8 @@ final class Sampler {
   private static final Pattern TOTAL_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
   /**
-   * The number of full collections per sample, because the serial collector leaves some dead space
-   * except in every fourth one.
+   * The number of full garbage collections per sample. The serial collector compacts the heap
+   * completely only in every fourth full collection; the others leave some dead space.
    */
   private static final int COLLECTIONS = 4;
 

@@ -132,7 +132,7 @@ public final class SoakMain implements Callable<Integer> {
     }
   }
 
-  /** Returns whether all outputs have arrived. */
+  /** Reads and checks new outputs, and returns whether all expected outputs have arrived. */
   private static boolean read(PaymentTraffic traffic) {
     traffic.read(Duration.ofMillis(50));
     if (!traffic.problems().isEmpty()) {

@@ -3,8 +3,9 @@ package io.hamstring.e2e.soak;
 import java.util.List;
 
 /**
- * The samples of one quantity. In the first third of a run, the JVMs compile their code and the
- * histories fill. So the last third is compared with the second.
+ * The samples of one quantity. To detect growth, the last third of the samples is compared with the
+ * second third. The first third is ignored, because the JVMs are still compiling their code and the
+ * histories are still filling.
  */
 record Trend(String subject, Quantity quantity, List<Long> samples) {
 

@@ -14,7 +14,10 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Disturbs one worker in ways that its process survives, so that a leak adds up. */
+/**
+ * Injects faults into one worker. The faults never end the worker's process, so that any resource
+ * leak accumulates.
+ */
 record WorkerFaults(WatchedPod worker, Admin admin, String bootstrapServers) {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -27,8 +30,8 @@ record WorkerFaults(WatchedPod worker, Admin admin, String bootstrapServers) {
     var group = Incarnation.consumerGroup(before.namespace(), before.pipeline(), before.stage());
     switch (number % 12) {
       case 1, 5, 9 -> borrowPartitions(group, before.partitions().get(0).topic());
-      // Fence rarely: after three fencings in five minutes, a worker would suspect another worker
-      // with its ID, and pause.
+      // Fence the producer only in one of twelve faults. A worker that is fenced three times in
+      // five minutes suspects that another worker uses its ID, and pauses.
       case 2 -> join(admin.fenceProducers(List.of(before.transactionalId())).all());
       default -> removeFromGroup(group, before.instanceId());
     }
@@ -60,7 +63,10 @@ record WorkerFaults(WatchedPod worker, Admin admin, String bootstrapServers) {
     join(admin.removeMembersFromConsumerGroup(group, member).all());
   }
 
-  /** Another member joins, gets partitions, and leaves without a commit. */
+  /**
+   * Joins the group with an extra consumer, waits until it is assigned partitions, and closes it
+   * without committing.
+   */
   private void borrowPartitions(String group, String topic) {
     var settings =
         Map.<String, Object>of(
