@@ -1,7 +1,7 @@
 package io.hamstring.jdbc;
 
+import io.hamstring.stage.Initializable;
 import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.StageContext;
 import java.sql.Connection;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.List;
  * concurrently for different partitions.
  */
 @FunctionalInterface
-public interface JdbcBatchWriter extends AutoCloseable {
+public interface JdbcBatchWriter extends AutoCloseable, Initializable {
 
   /**
    * Writes records from one partition, given in offset order. If a record causes a failure, the
@@ -36,15 +36,8 @@ public interface JdbcBatchWriter extends AutoCloseable {
    *
    * @throws IllegalArgumentException if the configuration is invalid; the message says what to do
    */
+  @Override
   default void init(StageContext context) {}
-
-  /**
-   * Override this method instead of {@link #init(StageContext)} to use lookup tables. By default,
-   * it calls that method. The tables are loaded later, so they cannot be read here.
-   */
-  default void init(StageContext context, LookupTables tables) {
-    init(context);
-  }
 
   /** Releases the resources of the writer. */
   @Override

@@ -9,7 +9,7 @@ package io.hamstring.stage;
  * failure the same record may be processed again, so calls to other systems can repeat.
  */
 @FunctionalInterface
-public interface RecordProcessor extends AutoCloseable {
+public interface RecordProcessor extends AutoCloseable, Initializable {
 
   /**
    * Processes a record. A record without output is dropped.
@@ -28,15 +28,8 @@ public interface RecordProcessor extends AutoCloseable {
    *
    * @throws IllegalArgumentException if the configuration is invalid; the message says what to do
    */
+  @Override
   default void init(StageContext context) {}
-
-  /**
-   * Override this method instead of {@link #init(StageContext)} to use lookup tables. By default,
-   * it calls that method. The tables are loaded later, so they cannot be read here.
-   */
-  default void init(StageContext context, LookupTables tables) {
-    init(context);
-  }
 
   /** Releases the resources of the stage. */
   @Override

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  * @param <S> state that is kept per partition from batch to batch; must be immutable; {@code Void}
  *     if there is none
  */
-public interface StageProcessor<S> extends AutoCloseable {
+public interface StageProcessor<S> extends AutoCloseable, Initializable {
 
   /** Returns a stage that passes each record to {@code processor}. */
   static StageProcessor<Void> of(RecordProcessor processor) {
@@ -27,15 +27,8 @@ public interface StageProcessor<S> extends AutoCloseable {
    *
    * @throws IllegalArgumentException if the configuration is invalid; the message says what to do
    */
+  @Override
   default void init(StageContext context) {}
-
-  /**
-   * Override this method instead of {@link #init(StageContext)} to use lookup tables. By default,
-   * it calls that method. The tables are loaded later, so they cannot be read here.
-   */
-  default void init(StageContext context, LookupTables tables) {
-    init(context);
-  }
 
   /**
    * Processes a batch.

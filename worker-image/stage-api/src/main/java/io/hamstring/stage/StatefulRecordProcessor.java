@@ -5,7 +5,7 @@ package io.hamstring.stage;
  * Records that share state must be in the same partition, so give them the same key.
  */
 @FunctionalInterface
-public interface StatefulRecordProcessor extends AutoCloseable {
+public interface StatefulRecordProcessor extends AutoCloseable, Initializable {
 
   /**
    * Processes a record, like {@link RecordProcessor#process}. If this method throws an exception or
@@ -19,15 +19,8 @@ public interface StatefulRecordProcessor extends AutoCloseable {
    * @throws IllegalArgumentException if the configuration is invalid; the message should explain
    *     how to fix it
    */
+  @Override
   default void init(StageContext context) {}
-
-  /**
-   * Override this method instead of {@link #init(StageContext)} to use lookup tables. By default,
-   * it calls that method. The tables are loaded later, so they cannot be read here.
-   */
-  default void init(StageContext context, LookupTables tables) {
-    init(context);
-  }
 
   /** Releases the resources of the stage. */
   @Override
