@@ -134,13 +134,18 @@ class NamedStatementTest {
             0,
             """
             {"b": {"c": 1}, "x": [{"a": 0}], "a": [1.10, 12345678901234567890, "\\u00fc"], "b": {"d": 2}}""");
-    var large = new BigDecimal("12345678901234567890");
+    var large = new Decimal(new BigDecimal("12345678901234567890"), false);
 
     var values = new RecordValues(payment, new RecordValues.Fields(parameters));
 
     assertThat(parameters.stream().map(values::of))
         .containsExactly(
-            "[1.10,12345678901234567890,\"ü\"]", new BigDecimal("1.10"), large, large, null, 2L);
+            "[1.10,12345678901234567890,\"ü\"]",
+            new Decimal(new BigDecimal("1.10"), false),
+            large,
+            large,
+            null,
+            2L);
   }
 
   /** A parser that rescans the rest of the text for each unit would take many minutes. */

@@ -64,7 +64,7 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
 
   private static String statementOfManual(String page, int index) throws IOException {
     var manual = Files.readString(Path.of("../../operator/docs", page));
-    return Pattern.compile("```sql\n(.*?);\n *```", Pattern.DOTALL)
+    return Pattern.compile("```sql\n([^`]*hamstring_[^`]*);\n *```", Pattern.DOTALL)
         .matcher(manual)
         .results()
         .toList()

@@ -57,7 +57,7 @@ class ClientPropertiesTest {
             });
     assertThat(properties.admin())
         .containsEntry(REQUEST, 7_000)
-        .containsEntry("default.api.timeout.ms", 17_000);
+        .containsEntry("default.api.timeout.ms", 15_000);
   }
 
   @Test
