@@ -133,7 +133,7 @@ class ConditionTimelineTest {
             stage.deadLetter(records);
             stage.work(5 + random.nextInt(30));
 
-            assertThat(stage.message("PoisonRecords")).contains("process " + total + " records");
+            assertThat(stage.message("PoisonRecords")).contains("skipped " + total + " records");
           }
         });
   }

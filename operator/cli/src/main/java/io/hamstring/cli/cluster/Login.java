@@ -47,7 +47,8 @@ final class Login {
    */
   private final ObjectNode clusterInfo;
 
-  private Instant expiry = Instant.MAX;
+  /** Written after the token, so that another thread that sees the new expiry sees the new token. */
+  private volatile Instant expiry = Instant.MAX;
 
   /**
    * Logs in, and stores the token or certificate in {@code user}.
@@ -85,7 +86,7 @@ final class Login {
   }
 
   /** The current token, or null. The plugin runs again when its token has expired. */
-  synchronized String token() {
+  String token() {
     if (Instant.now().isAfter(expiry)) {
       try {
         runPlugin();
