@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import java.io.IOException;
 
 /**
- * Reads {@code status.memory}, which is an object in resources stored under the first CRD. The API
- * server prunes the content of that object, so it is read as null.
+ * Reads {@code status.memory} as a string. The first version of the CRD defined this field as an
+ * object. Such an object is read as null, because the API server prunes its content.
  */
 final class StatusMemoryDeserializer extends JsonDeserializer<String> {
 

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The partitions that lag because the workers are saturated: commits continue, but have not reached
- * an old record. Lag alone does not show saturation, because a record also waits for its batch to
- * fill or for a retry.
+ * The partitions that lag because the workers are saturated. In such a partition, the workers keep
+ * committing, but a record has been waiting for at least half of {@code window}. Lag alone does not
+ * show saturation, because a record also waits for its batch to fill or for a retry.
  */
 record Backlog(BacklogHistory history, List<Partition> partitions, Duration window) {
 
@@ -31,9 +31,10 @@ record Backlog(BacklogHistory history, List<Partition> partitions, Duration wind
   }
 
   /**
-   * Returns the record flow of the whole stage since the backlog began, but at most for {@code
-   * window}. The result is empty if the lagging partitions committed nothing in that time. It is
-   * also empty if their commits have only just begun, for example after a partition was unblocked.
+   * Returns the record flow of the whole stage since the backlog began, looking back no further
+   * than {@code window}. The result is empty if the lagging partitions committed nothing in that
+   * time. It is also empty if their commits have only just begun, for example after a partition was
+   * unblocked.
    */
   Optional<Flow> flow() {
     return partitions.stream()

@@ -6,16 +6,21 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides when the autoscaler discards the measured per-worker rate and tries fewer workers. The
- * rate can be measured only during a backlog, so a low rate from an incident would otherwise never
- * be corrected. A failed attempt causes a short backlog, so attempts back off. This record is
- * stored as JSON in {@code status.memory}.
+ * Decides when the autoscaler discards the measured per-worker rate and tries fewer workers.
+ *
+ * <p>The rate can be measured only during a backlog. If an incident slowed the workers down at that
+ * time, the rate would stay too low, and the stage would keep too many workers. An attempt with
+ * fewer workers corrects this. Attempts back off, because each one that fails causes a short
+ * backlog.
+ *
+ * <p>This record is stored as JSON in {@code status.memory}.
  *
  * @param usualRate the highest per-worker rate observed, or 0
  * @param tries how often the rate was discarded since it was last at its usual level
  * @param triedAt when workers were last removed as an attempt; null if none were removed since the
  *     rate was discarded
- * @param callMillis the duration of the stage's calls at {@code triedAt}
+ * @param callMillis the median duration of a call to the stage's code, in the slowest worker, at
+ *     {@code triedAt}
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record RateReview(double usualRate, int tries, Instant triedAt, long callMillis) {
@@ -49,10 +54,10 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   }
 
   /**
-   * Returns the review after the autoscaler has discarded {@code rate}. {@code usualRate} is kept
-   * only if {@code rate} is slow, which suggests an incident. If the rate is still slow once the
-   * backoff has reached its maximum, {@code usualRate} is reset too, unless the stage's calls have
-   * become faster.
+   * Returns the updated review after the autoscaler has discarded {@code rate}. If {@code rate} is
+   * slow, an incident is assumed and {@code usualRate} is kept; otherwise {@code usualRate} is
+   * reset. Once the backoff has reached its maximum, a slow rate counts as an incident only if the
+   * calls to the stage's code have become faster since the last attempt.
    */
   RateReview forgetting(double rate, Duration callTime) {
     boolean isIncident = isSlow(rate) && (tries < DAILY || areCallsFaster(callTime));
@@ -69,8 +74,8 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   }
 
   /**
-   * Returns the review after each worker has kept up with a per-worker rate of at least {@code
-   * rate}, without a backlog.
+   * Records that each worker has processed at least {@code rate} records per second without a
+   * backlog. The backoff is reset if this rate is not slow, or if {@code isAtMinimum} is true.
    */
   RateReview shown(double rate, boolean isAtMinimum) {
     boolean isOver = isAtMinimum || !isSlow(rate);

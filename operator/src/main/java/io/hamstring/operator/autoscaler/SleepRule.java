@@ -61,8 +61,8 @@ public record SleepRule(
       return before.with(null);
     }
     var seen = latest.orElseThrow();
-    // A worker can process a record between two polls, so the log end offsets must not change
-    // either.
+    // Restart the idle time if the log end offsets have changed. Zero lag does not prove that the
+    // stage was idle, because a record can arrive and be processed between two polls.
     long ends =
         seen.partitions().values().stream().mapToLong(offsets -> offsets.logEnd().value()).sum();
     var idle = before.idle();

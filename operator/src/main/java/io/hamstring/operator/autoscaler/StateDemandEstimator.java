@@ -102,8 +102,9 @@ final class StateDemandEstimator {
   /**
    * Whether spreading the worker's stores over more workers would clear its memory warning. That is
    * the case if the total size is at the warning level, but the largest store alone is below it.
-   * Returns false for a stage that limits its own state, because such a stage never warns and would
-   * fill any number of workers.
+   *
+   * <p>Returns false for built-in stages. They limit their own state and never raise the warning,
+   * and they would fill the memory of any number of workers.
    */
   private static boolean canSpreadBelowWarning(WorkerStateMemory worker) {
     long largest = storeSizes(worker).max(Comparator.naturalOrder()).orElse(0L);

@@ -46,8 +46,9 @@ public final class WorkersSymptom {
   }
 
   /**
-   * Evaluates whether the stage lacks workers. If {@code active} blames a failed or halted rollout
-   * that is now over, and workers are still missing, its advice is replaced immediately.
+   * Evaluates whether the stage lacks workers. The current symptom normally stays while new pods
+   * start. If its reason is a failed or halted rollout that is now over, it is replaced immediately
+   * instead, because its advice is outdated.
    *
    * @param active the symptom that is currently reported, or null
    */
@@ -78,7 +79,9 @@ public final class WorkersSymptom {
               case ROLLOUT_FAILED -> ProblemReason.ROLLOUT_FAILED;
               default -> ProblemReason.PODS_NOT_READY;
             },
-            // Use the detail's hash, because a failed rollout's detail changes with each retrial.
+            // The condition's message is updated only when this number changes. For a failed
+            // rollout, use the hash of the detail text, which changes each time the rollout is
+            // retried.
             workers.phase() == StagePhase.ROLLOUT_FAILED
                 ? workers.detail().hashCode()
                 : Math.max(1, workers.wanted() - workers.ready()),

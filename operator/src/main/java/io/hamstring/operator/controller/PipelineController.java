@@ -150,8 +150,8 @@ public final class PipelineController
   }
 
   /**
-   * The pipelines that may own any of the {@code wanted} names, which only one pipeline is allowed
-   * to use. Each pipeline is returned with its effective spec.
+   * The pipelines that may own any of the {@code wanted} names, each with its effective spec. These
+   * are names that pipelines must not share, such as that of a consumer group.
    */
   public Stream<HamstringPipeline> ownersOfNames(Set<String> wanted) {
     return storedNames.candidatesFor(wanted).stream()
@@ -163,12 +163,13 @@ public final class PipelineController
   }
 
   /**
-   * Lets the metrics report which pipelines have not been evaluated yet. A pipeline is not
-   * reconciled until the informers have listed its namespace. No partitions are added to any topic
-   * until they have listed all namespaces.
+   * Sets the source of the namespaces whose pipelines the informers have not listed yet. The
+   * metrics use it to report which pipelines have not been evaluated.
    *
-   * @param unlistedNamespaces supplies the namespaces that have not been listed yet; has a value
-   *     only while this operator is the leader
+   * <p>The same source delays two actions. A pipeline is not reconciled until its namespace has
+   * been listed, and no topic gets more partitions until all namespaces have been listed.
+   *
+   * @param unlistedNamespaces has a value only while this operator is the leader
    */
   public void reportCoverage(Supplier<Optional<Set<String>>> unlistedNamespaces) {
     this.unlistedNamespaces = unlistedNamespaces;

@@ -204,8 +204,8 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
 
   private boolean hasDrained() {
     var known = state;
-    // Check the drain only after the spec has been applied. Until then, the previous spec's stages
-    // still write to their topics.
+    // Check whether the topics are drained only after the latest spec has been applied. Until then,
+    // the previous spec's stages still write to these topics.
     return known != null
         && known.outcome().isApplied()
         && parts.drain().onPolled(known.outcome().runningPipeline());

@@ -72,8 +72,9 @@ record Reconciliation(
   private enum Writes {
     ALL_OBJECTS,
     /**
-     * Only the plans of an earlier spec's stages are applied. These stages are still scaled, and
-     * can still be rolled back to their proven version.
+     * Only the existing stages of an earlier spec are updated; no stage is created and nothing is
+     * deleted. These stages are still scaled, and can still be rolled back to their last known good
+     * version.
      */
     PLANS_ONLY,
     NOTHING
@@ -93,8 +94,8 @@ record Reconciliation(
         () -> outcomeOf(target, apply(target, plan(target))),
         failure ->
             switch (target.writes()) {
-              // Fall back to the earlier spec, because the status still requires plans for the
-              // running stages.
+              // The latest spec failed. Plan the earlier spec instead, because its stages are still
+              // running and the status is built from their plans.
               case ALL_OBJECTS -> planAndApply(earlierAfter(failure));
               case PLANS_ONLY -> outcomeOf(target, failure);
               case NOTHING -> outcomeOf(target, target.result());
@@ -188,8 +189,9 @@ record Reconciliation(
   }
 
   /**
-   * Emits an Event if the plan warns that a version produces no output. This runs before the
-   * warning is stored as reported, so that a crash in between cannot lose the Event.
+   * Emits an Event if the plan warns that a version produces no output. The Event is emitted before
+   * the plan is written, because writing the plan marks the warning as reported. In the opposite
+   * order, a crash could lose the Event.
    */
   private void reportMissingOutput(PlannedStage planned) {
     planned

@@ -50,8 +50,8 @@ record WorkerPodDefaults(
     String roleSecret) {
 
   /**
-   * The user and group ID of the pod, which no image defines. The "restricted" Pod Security
-   * Standard forbids user 0.
+   * The user and group ID of the pod. No image defines a user with this ID. It is not 0, because
+   * the "restricted" Pod Security Standard forbids running as root.
    */
   private static final long USER = 10_001;
 
@@ -194,7 +194,7 @@ record WorkerPodDefaults(
     }
     if (roleSecret != null) {
       // The volume is optional: without the Secret, the worker starts and joins the group without
-      // waiting for a role.
+      // waiting for the operator to assign it the active or standby role.
       volumes.add(
           volume("role-token")
               .withNewSecret()

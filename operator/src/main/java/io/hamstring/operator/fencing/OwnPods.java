@@ -17,9 +17,9 @@ import java.util.Set;
 public final class OwnPods {
 
   /**
-   * How long a pod is remembered after it was deleted and Kafka stopped listing it. The pod's
-   * transaction can still show up in that time, because a poll lists only transactions that have
-   * been open for some seconds, and the poll itself may be late.
+   * How long a pod is remembered after it was deleted and Kafka stopped listing it. A later poll
+   * can still find an open transaction of the pod, because polls list only transactions that have
+   * been open for some seconds. The poll itself may also be late.
    */
   private static final Duration RETENTION = Duration.ofMinutes(2);
 

@@ -22,11 +22,15 @@ import java.util.Set;
 public final class Suspicion {
 
   /**
-   * The interval between checks. A worker has also had this long to respond before the first check.
+   * The interval between checks. The first check counts as a full interval too, because the worker
+   * has already had this long to respond.
    */
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** The time within which all workers recover from a broker failure. */
+  /**
+   * The time within which all workers are expected to recover from a broker failure. If another
+   * worker had to recover within this time, Kafka may be at fault instead of the suspected worker.
+   */
   private static final Duration RECOVERY_TIME = Duration.ofMinutes(1);
 
   private static final Duration RECENT_COMMIT = Duration.ofSeconds(5);
@@ -35,8 +39,8 @@ public final class Suspicion {
   private final long restart;
   private final boolean hasLostKafka;
   private final Map<Partition, Long> committed = new HashMap<>();
-  // For each partition with pending records, the value of {@link #silence} when the records began
-  // to wait.
+  // For each partition with pending records, when these records began to wait. The time is a value
+  // of silence(), not a clock time.
   private final Map<Partition, Duration> waitingSince = new HashMap<>();
   private Duration age = Duration.ZERO;
   private Duration silence = Duration.ZERO;
@@ -88,8 +92,9 @@ public final class Suspicion {
   }
 
   /**
-   * Records a check to which no other worker or no broker responded. It resets {@link #stall},
-   * because a missing commit proves nothing in that case.
+   * Records a check that lacks a response from Kafka or from another worker. This resets {@link
+   * #stall}: the outage may be a general one, so a missing commit proves nothing about the
+   * suspected worker.
    */
   void onInconclusiveCheck() {
     age = age.plus(CHECK_INTERVAL);

@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides how long each worker of a stage may be unresponsive before it is fenced. The timeout is
- * {@code unresponsiveAfter}, and twice that until a report shows that the worker has started.
+ * Decides how long each worker of a stage is allowed to be unresponsive before it is fenced. The
+ * timeout is the stage's {@code unresponsiveAfter} setting. It is doubled until a report shows that
+ * the worker has started.
  *
- * <p>If a worker was recently unresponsive and recovered, its timeout is at least twice the length
- * of that absence. The maximum is {@link #MAX_FACTOR} times {@code unresponsiveAfter}. A longer
- * absence, for example on a lost node, does not extend the timeout.
+ * <p>An absence is a period in which a worker was unresponsive and after which it recovered. A
+ * recent absence raises the worker's timeout to twice its length, up to {@link #MAX_FACTOR} times
+ * {@code unresponsiveAfter}. An absence that exceeds this maximum, for example on a lost node, is
+ * ignored.
  */
 final class UnresponsiveTimeouts {
 
@@ -64,8 +66,8 @@ final class UnresponsiveTimeouts {
   }
 
   /**
-   * Prevents this pod from being fenced again until it responds. If its worker rejoins the group
-   * without responding, it was not frozen.
+   * Prevents this pod from being fenced again until it responds to the operator. A worker that
+   * rejoins the group but still does not respond is running, so fencing it again would not help.
    */
   void onFenced(String pod) {
     leftToKafka.add(pod);

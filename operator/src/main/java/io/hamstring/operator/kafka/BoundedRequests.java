@@ -14,7 +14,8 @@ import org.apache.kafka.common.KafkaFuture;
  * Sends changes to many topics in size-limited batches, so that each topic gets its own result.
  * Kafka rejects a request as a whole if it requires more than 10,000 metadata records.
  *
- * <p>One request per pipeline would slow down the startup of a large installation.
+ * <p>A batch can contain the topics of several pipelines, because a separate request per pipeline
+ * would slow down the startup of a large installation.
  *
  * @param size the approximate number of metadata records that a topic's change requires
  * @param request sends one request for these topics

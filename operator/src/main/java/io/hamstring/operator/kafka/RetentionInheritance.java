@@ -33,8 +33,9 @@ final class RetentionInheritance {
   private static final String TIERED_STORAGE = "remote.storage.enable";
 
   /**
-   * The maximum number of uninherited limits that the Event lists, which keeps the Event short for
-   * a topic with many sources.
+   * The warning Event for a new topic lists the upstream settings that limit disk usage but were
+   * not inherited. It lists at most this many, so that it stays short if there are many upstream
+   * topics.
    */
   private static final int MAX_NAMED_LIMITS = 4;
 
@@ -75,8 +76,9 @@ final class RetentionInheritance {
   }
 
   /**
-   * Whether the retention of each of the topic's sources was either read or definitely cannot be
-   * read. Until then, the topic is not created.
+   * Whether enough is known about the upstream topics to create {@code topic}. For each upstream
+   * topic, the retention was read, the topic does not exist, or Kafka refused the request. Any
+   * other error postpones the creation.
    */
   boolean isDecided(RequiredTopic topic) {
     return failuresOf(topic)

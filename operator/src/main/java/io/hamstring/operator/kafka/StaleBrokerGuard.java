@@ -15,12 +15,13 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 
 /**
- * Checks that no stale broker has responded to an admin client. A broker that is cut off from the
- * controller keeps responding as a leader and coordinator, but disappears from the broker lists of
- * all other brokers as soon as its roles have moved. Reading those lists requires no ACL.
+ * Checks that no stale broker has responded to an admin client. A broker is stale if it is cut off
+ * from the controller but keeps responding as a leader and coordinator. Once its roles have moved,
+ * the other brokers omit it from their broker lists. This class reads those lists, which requires
+ * no ACL.
  *
- * <p>The client then treats the stale broker as down until it is listed again, which also replaces
- * cached leaders. Only one check may run at a time.
+ * <p>After a stale broker is found, the client treats it as down until the other brokers list it
+ * again. This also makes the client replace its cached leaders. Only one check may run at a time.
  */
 public final class StaleBrokerGuard {
 
@@ -107,7 +108,10 @@ public final class StaleBrokerGuard {
     return brokers.stream().map(Node::id).collect(Collectors.toSet());
   }
 
-  /** Asks one broker after another, because the client has only one lookup broker at a time. */
+  /**
+   * Requests the broker list from one broker after another. The requests cannot run in parallel,
+   * because {@link BrokerRouting#lookUpAt} directs them to a single broker at a time.
+   */
   private final class Check {
     private final Set<Integer> responders;
     private final int requiredViews;
@@ -148,8 +152,9 @@ public final class StaleBrokerGuard {
     }
 
     /**
-     * Whether to ask this broker too. Several brokers can be cut off together, so a third broker is
-     * asked if it is one of the responders.
+     * Whether to request this broker's list too. Even if the lists so far allow a verdict, a third
+     * broker is asked if it has responded to the requests being checked. The reason is that the
+     * first two brokers may have been cut off together.
      */
     private boolean needsViewOf(Node broker) {
       return timeouts < MAX_TIMEOUTS
@@ -162,8 +167,9 @@ public final class StaleBrokerGuard {
     }
 
     /**
-     * The views of the brokers that every view lists. Only these are trusted, because a stale
-     * broker's list can omit a healthy broker.
+     * The broker lists that can be trusted. A list is trusted if the broker that returned it
+     * appears in all lists. Any other list may come from a stale broker, and can omit a healthy
+     * one.
      */
     private List<View> currentViews() {
       return views.stream().filter(view -> isListedIn(views, view.broker())).toList();

@@ -44,8 +44,8 @@ final class ClusterPoller {
   private static final Duration COALESCING_DELAY = Duration.ofMillis(200);
 
   /**
-   * If at most this many pipelines are unchanged, an extra poll covers all pipelines, which costs
-   * little more.
+   * A changed pipeline triggers an extra poll between the periodic ones. If at most this many
+   * pipelines are unchanged, the extra poll includes them too, because that costs little more.
    */
   static final int MAX_UNCHANGED_IN_EXTRA_POLL = 10;
 

@@ -62,7 +62,11 @@ final class PollClient implements SilenceWatch.Client {
     return timeout.get();
   }
 
-  /** Watches the poll that starts now, unless its timeouts are short enough to notice an outage. */
+  /**
+   * Returns a watch that ends the next poll early if no broker responds. The watch is started only
+   * if the request timeout has grown. With the default timeout, the poll itself detects an outage
+   * soon enough.
+   */
   SilenceWatch watchPoll() {
     var afterInterval =
         CompletableFuture.delayedExecutor(

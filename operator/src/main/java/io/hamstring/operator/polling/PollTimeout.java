@@ -12,8 +12,8 @@ import java.util.List;
 final class PollTimeout {
 
   /**
-   * The number of consecutive responses that a new client needs from a single broker, with a
-   * margin.
+   * The factor from the slowest response time to the timeout. One call on a new client needs
+   * several consecutive responses from the same broker; this is their number plus a margin.
    */
   private static final int RESPONSES = 12;
 
@@ -29,8 +29,8 @@ final class PollTimeout {
   }
 
   /**
-   * Takes the result of a poll, and returns whether the next one needs a new client. That applies a
-   * changed timeout, or measures whether the brokers are still slow.
+   * Adjusts the timeout after a poll, and returns whether the next poll needs a new client. A new
+   * client is needed to apply a changed timeout, or to measure whether the brokers are still slow.
    *
    * @param slowestResponse the longest time that a broker is known to have needed for one response
    */
@@ -45,10 +45,12 @@ final class PollTimeout {
     } else if (!isReachable || quickPolls >= QUICK_POLLS) {
       timeout = KafkaCluster.CALL_TIMEOUT;
     } else if (hasTimedOut && isNewClient && needed.compareTo(timeout.dividedBy(2)) < 0) {
-      // The poll has waited for something that more time does not bring, such as a missing leader.
+      // Shrink the timeout. The brokers are fast, so the poll timed out for a reason that a long
+      // timeout does not fix, such as a partition without a leader.
       timeout = Collections.max(List.of(needed, KafkaCluster.CALL_TIMEOUT));
     }
-    // Only new connections show the brokers' speed.
+    // Response times are measured only on new connections, so measuring again requires a new
+    // client.
     boolean mustMeasure =
         hasTimedOut && !isNewClient && timeout.compareTo(KafkaCluster.CALL_TIMEOUT) > 0;
     isNewClient = mustMeasure || !timeout.equals(before);

@@ -11,7 +11,11 @@ final class SilenceWatch {
 
   static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** One interval before the probe, and two for a slow broker to connect and respond to it. */
+  /**
+   * The number of consecutive intervals without a response after which the poll is abandoned. After
+   * the first interval, {@link Client#probe} sends a test request. The other two give a slow broker
+   * time to connect and respond.
+   */
   private static final int SILENT_INTERVALS = 3;
 
   static final Duration MAX_SILENCE = INTERVAL.multipliedBy(SILENT_INTERVALS);
@@ -22,7 +26,10 @@ final class SilenceWatch {
     /** The number of responses so far. */
     long responses();
 
-    /** Sends a request that any broker can answer, because the poll may not be waiting for one. */
+    /**
+     * Sends a test request that any broker can answer. Without it, silence would prove nothing,
+     * because the poll may have no request pending at a healthy broker.
+     */
     void probe();
 
     /** Fails all requests of the poll. */

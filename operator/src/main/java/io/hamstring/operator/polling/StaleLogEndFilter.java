@@ -38,16 +38,17 @@ final class StaleLogEndFilter {
     private LeaderOffsets suspect;
 
     /**
-     * The number of polls that showed the low log end before it was verified, at most {@link
-     * #POLLS_TO_REPORT}. If the truncation is real, {@link #suspect} is reported for the same
-     * number of polls, so that new records cannot hide the truncation.
+     * The number of polls whose low log end was held back for verification, at most {@link
+     * #POLLS_TO_REPORT}. If the truncation is confirmed, this many polls return {@link #suspect}
+     * instead of the current log end. Otherwise, new records could raise the log end and hide the
+     * truncation.
      */
     private int withheldPolls;
 
     /**
-     * Records a poll's offsets, and returns whether the log end must be verified. A committed
-     * offset raises a suspicion only when it changes, so the same truncation is not verified
-     * repeatedly.
+     * Records a poll's offsets, and returns whether the log end must be verified. The committed
+     * offset is taken into account only when it has changed. After a real truncation, it can stay
+     * above the log end, which would otherwise trigger a verification in every poll.
      */
     boolean isSuspect(LeaderOffsets reported, long nowCommitted) {
       if (nowCommitted >= 0 && nowCommitted != committed) {

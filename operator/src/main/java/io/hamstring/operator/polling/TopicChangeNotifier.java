@@ -136,8 +136,9 @@ final class TopicChangeNotifier {
   }
 
   /**
-   * Reports stores that started empty and had never been written. That is expected, so it results
-   * in an Event instead of a condition.
+   * Reports partitions that started with an empty state store because no state was ever stored for
+   * them, for example after an upgrade from a worker without state stores. That is expected, so it
+   * results in an Event instead of a condition.
    */
   private Stream<Notification> emptyStores(StageKey stage) {
     return store.of(stage).stream()

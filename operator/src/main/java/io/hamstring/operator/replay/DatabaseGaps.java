@@ -12,9 +12,11 @@ import java.util.Objects;
 
 /**
  * How far a stage's database is behind the stage's committed offsets. The data comes from the
- * workers' reports, because the operator has no access to the database. An outdated report is
- * harmless: the stage skips the records that the database already has, and blocks again if more are
- * missing.
+ * workers' reports, because the operator has no access to the database.
+ *
+ * <p>Rewinding the stage based on an outdated report is harmless. If it rewinds too far, the stage
+ * skips the records that the database already contains. If it does not rewind far enough, the stage
+ * detects the remaining gap and blocks again.
  */
 record DatabaseGaps(Map<Partition, DeliveryReport.Checked> checks) {
 

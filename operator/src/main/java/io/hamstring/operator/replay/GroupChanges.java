@@ -227,9 +227,9 @@ public final class GroupChanges {
   }
 
   /**
-   * Returns an input partition in which the new cluster lacks a committed offset, or the input
-   * topics if it has none at all. The values are not compared, because offsets differ between
-   * clusters.
+   * Describes where the new Kafka cluster lacks a committed offset, for an error message. The text
+   * is the first such input partition, or all input topics if the cluster has no offset for any of
+   * them. Offset values are not compared, because they differ between clusters.
    */
   private static Optional<String> missingOffset(
       Set<Partition> found, KnownStageState known, PipelineStage stage) {

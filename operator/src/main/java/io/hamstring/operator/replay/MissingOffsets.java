@@ -71,8 +71,9 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
   }
 
   /**
-   * Whether the partition had no offset before this replay. An interrupted operator may already
-   * have committed the replay's own offset.
+   * Whether the partition had no committed offset before this replay. An offset that only this
+   * replay has committed does not count. Such an offset exists if the operator was interrupted
+   * after the commit and now repeats the step.
    */
   private boolean hadNoOffset(Partition partition, Replay replay) {
     if (!committed.containsKey(partition)) {

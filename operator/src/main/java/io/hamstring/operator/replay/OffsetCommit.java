@@ -73,8 +73,8 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
       case KEEP_STATE -> ReplayMetadata.decided(stored, id, StateDecision.KEEP, move.to());
       case DISCARD_STATE -> ReplayMetadata.decided(stored, id, StateDecision.DISCARD, move.to());
       case FROM_DATABASE -> {
-        // Use 0 for the dead-letter topic, because it is unknown which of its records the database
-        // contains.
+        // The database is expected to contain the records before this offset. For the dead-letter
+        // topic, expect none, because it is unknown which of them the database contains.
         long delivered = stage.inputTopics().contains(move.partition().topic()) ? move.to() : 0;
         yield ReplayMetadata.unmoved(ReplayMetadata.resumed(stored, delivered), id);
       }

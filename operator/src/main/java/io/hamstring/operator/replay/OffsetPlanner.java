@@ -144,8 +144,9 @@ record OffsetPlanner(
   }
 
   /**
-   * Plans the move to an explicitly requested offset. If the record at {@code position} currently
-   * blocks the partition, the committed offset stays unchanged, which preserves the state.
+   * Plans the move to an explicitly requested offset. If the partition is blocked at the requested
+   * record, the committed offset is left as it is. The stage then retries that record and keeps its
+   * state.
    */
   private Replay.Move moveTo(
       Map<Partition, StageGroup.Log> logs,

@@ -199,9 +199,9 @@ public final class PipelineReplays {
   }
 
   /**
-   * Whether these replays have been written to the status. Only their phases and extents are
-   * compared. The CRD of an earlier release drops some other fields, such as the fingerprint, on
-   * which no step depends.
+   * Whether these replays have been written to the status. Only the phases and the affected
+   * partitions and records are compared. Other fields, such as the fingerprint, are ignored: the
+   * CRD of an earlier release drops some of them, and no step depends on those.
    */
   private boolean isStored(List<Replay> replays) {
     var written = stored;

@@ -80,8 +80,8 @@ public record Replay(
   /**
    * The partitions and records that a request affects.
    *
-   * @param records the number of offsets
-   * @param moves the offset changes; also empty if the status has no room for them
+   * @param records an upper bound on the number of affected records, computed from offsets
+   * @param moves the offset changes; omitted (empty) if the status has no room for them
    * @param withoutBody dead letters that could not be reprocessed because they have no body
    */
   record Extent(long records, List<Move> moves, List<String> withoutBody) {

@@ -157,7 +157,8 @@ public final class ResourceValidator {
     }
     if (error.kind() == FieldError.Kind.PATTERN) {
       var pattern = field.path("pattern").asText();
-      // YAML appends a list item that lacks its dash to the previous item.
+      // A space in a list item suggests a missing dash: YAML appends a line without a dash to the
+      // previous item.
       boolean mayLackDash = error.field().endsWith("]") && value.asText().strip().contains(" ");
       return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message)
           + (mayLackDash ? " for a single item, or start each item with a dash and a space" : "");

@@ -47,8 +47,8 @@ enum TextForm {
       text -> text.replaceAll("\\s|B$", ""));
 
   /**
-   * A valid value of this form. {@link #of} selects the first form whose example matches the CRD's
-   * regular expression.
+   * A text that is valid in this format. {@link #of} identifies the format of a regular expression
+   * in the CRD by testing the examples against it, in declaration order.
    */
   private final String example;
 

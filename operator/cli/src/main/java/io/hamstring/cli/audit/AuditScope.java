@@ -8,8 +8,9 @@ import org.apache.kafka.common.TopicPartition;
  * Selects the records that an audit checks.
  *
  * <p>On the user's own Kafka cluster, other programs may write to the same topics. The audit then
- * checks only the offsets that each stage has consumed during the run. It ignores output records
- * without Hamstring's headers, but an input record without a result still counts as lost.
+ * checks only the offsets that each stage has consumed during the run. Output records without
+ * Hamstring's headers are ignored. Every consumed input record must still have a result, or it
+ * counts as lost.
  *
  * @param start the offsets at which the run began
  * @param committed the committed offsets of each stage after its workers have stopped; null if only

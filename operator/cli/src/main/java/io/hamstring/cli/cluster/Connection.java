@@ -44,8 +44,9 @@ record Connection(
   String explainNoResponse(Throwable failure) {
     var cause =
         Objects.requireNonNullElse(Throwables.getRootCause(failure).getMessage(), "no connection");
-    // Detect a proxy's 407 response to CONNECT by the exception message. The JDK returns that
-    // response without a body, which makes the fabric8 client fail.
+    // This exception message means that the proxy demands a login (HTTP 407 to CONNECT). The JDK
+    // returns that response without a body, so the fabric8 client fails instead of reporting the
+    // status code.
     if (proxy.isPresent() && cause.contains("AsyncBody.done()")) {
       return explainProxyLogin();
     }

@@ -103,9 +103,9 @@ final class Kubeconfig {
     var identity = new IdentityHeaders(user);
     var tls = new ClientTls(cluster, clusterEntry.folder, user, userEntry.folder);
 
-    // Give the fabric8 client only the fields that it handles the same way as kubectl. Modify the
-    // original user entry instead of creating a new one: the entry records its kubeconfig file, to
-    // which the client writes an auth-provider's renewed token.
+    // Give the fabric8 client only the fields that it handles the same way as kubectl. Reuse the
+    // original user entry, because it records which kubeconfig file it came from. The client writes
+    // an auth-provider's renewed token to that file.
     var tokenOnly = new AuthInfo();
     tokenOnly.setAuthProvider(user.getAuthProvider());
     userEntry.element.setUser(tokenOnly);

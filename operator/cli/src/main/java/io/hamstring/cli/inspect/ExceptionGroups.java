@@ -22,8 +22,8 @@ final class ExceptionGroups {
   private final MostFrequent<String, Group> groups = new MostFrequent<>(MAX_KEPT);
 
   /**
-   * Counts the exception messages of all groups. One size limit covers all groups together, because
-   * most groups have few distinct messages.
+   * Counts the exception messages of all groups. The groups share one size limit instead of having
+   * one each, because most groups have few distinct messages.
    */
   private final MostFrequent<Message, Message> messages = new MostFrequent<>(MAX_KEPT_MESSAGES);
 

@@ -65,9 +65,9 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
   }
 
   /**
-   * How many elements at the start of {@link #words} can be the path of a script. These are all
-   * elements of {@code command}. If {@code command} is a single word, such as an interpreter, the
-   * first argument counts too.
+   * The number of leading {@link #words} that can be the path of a script. Any element of the
+   * container's {@code command} can be a script. So can the first argument, if the command is a
+   * single word such as {@code python}.
    */
   int scriptWords() {
     return container.getCommand().size() == 1 ? 2 : container.getCommand().size();
@@ -79,8 +79,8 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
    *
    * @param sidecars the sidecars of all stages, used to prevent a stage from running another
    *     stage's script
-   * @throws MissingConfigException if the script has no local copy although it needs one, or its
-   *     copy is ambiguous
+   * @throws MissingConfigException if {@code command} contains the absolute path of a file in the
+   *     image that has no local copy, or if it is ambiguous which local file is the copy
    */
   String script(String word, Supplier<List<Container>> sidecars) {
     var copies = copiesOf(word);

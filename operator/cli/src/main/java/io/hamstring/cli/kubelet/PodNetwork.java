@@ -39,8 +39,8 @@ final class PodNetwork {
   }
 
   static PodNetwork ofThisMachine() {
-    // Test whether the last address can be bound. The first few prove nothing, because a user may
-    // have configured them as aliases.
+    // Find out whether the whole loopback range is usable by binding its last address. The first
+    // few addresses prove nothing, because a user may have configured them as aliases.
     return new PodNetwork(ServerProcess.isFree(address(ADDRESSES - 1), 0));
   }
 

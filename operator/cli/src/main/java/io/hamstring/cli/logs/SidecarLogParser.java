@@ -28,8 +28,8 @@ final class SidecarLogParser implements Consumer<String> {
   private boolean wasLastOfUser;
 
   /**
-   * The heading of the next traceback: the default title, or Python's line that chains it to the
-   * previous exception.
+   * The first line to print for the next traceback. This is {@link #TITLE} or, for a chained
+   * exception, the line that Python prints between the two tracebacks.
    */
   private String title = TITLE;
 

@@ -57,7 +57,10 @@ public final class StageLogs {
     }
   }
 
-  /** Warnings about results that a stage sent too late, or without their key or value. */
+  /**
+   * Warnings about results that a stage sent after its call had returned, or without their key or
+   * value.
+   */
   public List<String> lostResults() {
     return consoles.values().stream().flatMap(StageConsole::warnings).toList();
   }

@@ -167,8 +167,8 @@ public final class ReplayCommand implements Callable<Integer> {
       }
       preview(planned, dryRun);
       confirm();
-      // Replace the dry run in spec.replays with the real request. Fail if the stage's entry is
-      // neither of the two, because then someone else has replaced or removed it in the meantime.
+      // Replace the dry run in spec.replays with the real request. If the stage's entry is neither
+      // the dry run nor the real request, someone else has changed it in the meantime, so fail.
       client.update(
           current -> {
             if (!current.asksFor(dryRun) && !current.asksFor(request)) {

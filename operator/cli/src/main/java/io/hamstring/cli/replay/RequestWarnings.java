@@ -75,7 +75,10 @@ final class RequestWarnings {
         .findFirst();
   }
 
-  /** Warns if the same rewind has already completed. Other actions do not repeat their work. */
+  /**
+   * Warns if an identical request to rewind the stage has already completed. Other actions need no
+   * warning, because a second request does not redo the work of the first.
+   */
   private static Optional<String> repetition(ReplayRequest request, StageRequests current) {
     return switch (request.action()) {
       case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->

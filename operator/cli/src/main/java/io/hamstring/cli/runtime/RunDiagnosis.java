@@ -58,8 +58,8 @@ final class RunDiagnosis {
   }
 
   private boolean blocksStart(PipelineCondition condition, Duration time) {
-    // Count no blocked time while a replay request is pending, because the request may unblock the
-    // partition.
+    // Treat the problem as new while a replay request is unfinished, because the request may
+    // unblock the partition.
     var blocked =
         replays.haveEnded()
             ? ageOf(condition.reason + " since " + condition.lastTransitionTime, time)

@@ -107,8 +107,8 @@ final class RunInput {
 
   /**
    * The records of all files. The records of one topic keep their order. The topics are interleaved
-   * in proportion to their record counts, so that every topic still receives records after the run
-   * has killed a worker.
+   * in proportion to their record counts, so that they all run out at about the same time. If the
+   * run kills a worker midway, every topic therefore still has records to come.
    */
   Stream<ProducerRecord<byte[], byte[]>> records() throws IOException {
     var opened = new ArrayList<Stream<ProducerRecord<byte[], byte[]>>>();

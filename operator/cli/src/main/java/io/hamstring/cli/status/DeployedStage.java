@@ -62,9 +62,11 @@ record DeployedStage(int ready, int wanted, Optional<Deployment> deployment) {
 
   /**
    * Whether the stage's pod counts in the pipeline status differ from those of the Deployment.
-   * Returns false for a status written by Hamstring's first release, which has no counts. If the
-   * Deployment has zero replicas, only the ready counts are compared, because a stage that fails to
-   * scale up from zero still reports one desired worker.
+   * Returns false for a status written by Hamstring's first release, which has no counts.
+   *
+   * <p>If the Deployment has zero replicas, only the ready counts are compared. The desired counts
+   * can then differ in an up-to-date status: it shows one desired worker for a stage that fails to
+   * scale up from zero.
    */
   boolean contradicts(StageStatus stage) {
     return stage.replicas != null

@@ -92,9 +92,9 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
   }
 
   /**
-   * A key for the current progress. A new line is printed whenever the key changes. The key changes
-   * with the state, with the stages on trial during a rollout, and with the stages that {@code
-   * --allow-untested} has accepted.
+   * A text that identifies the current step of the rollout. The command prints a new line whenever
+   * this text changes. The text reflects {@code state}, the stages in their canary trial during a
+   * rollout, and the stages that {@code --allow-untested} has accepted.
    */
   String milestoneIn(HamstringPipeline pipeline) {
     if (state.equals(RolloutSummary.ROLLING_OUT.id())) {
@@ -115,9 +115,10 @@ record RolloutProgress(Outcome outcome, boolean isFinal, String state, String de
   }
 
   /**
-   * The progress of a pipeline that is ready and runs the latest version. An untested result is
-   * final only if all unproven stages are suspended. Only the user can resume a suspended stage,
-   * whereas a stage that is scaled to zero starts when records arrive.
+   * The progress of a pipeline that is ready and runs the latest version. If some stages have not
+   * passed their canary trial yet, the command keeps waiting, unless all of them are suspended. A
+   * suspended stage cannot be tested until the user resumes it, whereas a stage that is scaled to
+   * zero starts when records arrive.
    */
   private static RolloutProgress deployed(HamstringPipeline pipeline, RolloutSummary summary) {
     if (summary == RolloutSummary.PROVEN) {

@@ -250,9 +250,10 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   }
 
   /**
-   * Describes how long a problem has lasted. For {@code Ready} and {@code Healthy}, {@code
-   * lastTransitionTime} does not change when only the reason changes. If their reason is a running
-   * rollout, its duration is therefore taken from the {@code Progressing} condition.
+   * Describes how long a problem has lasted. The {@code Ready} and {@code Healthy} conditions keep
+   * their {@code lastTransitionTime} when only the reason changes, so that time can predate the
+   * current problem. If the problem is a running rollout, the rollout's duration is taken from the
+   * {@code Progressing} condition.
    */
   private String durationOf(PipelineCondition problem) {
     var age = age(problem.lastTransitionTime);

@@ -13,7 +13,8 @@ import java.util.List;
  *
  * @param lines the number of lines that become records
  * @param notes what the user should know about the file
- * @param isDnsLog whether a collector stage reads the file's lines; only then are they converted
+ * @param isDnsLog whether a collector stage reads the file's lines. Only then does {@link LogFile}
+ *     convert Zeek lines to JSON and complete dnsmasq replies.
  */
 public record CheckedLog(long lines, List<String> notes, boolean isDnsLog) {
 

@@ -27,9 +27,9 @@ final class DnsLogDiagnosis {
   private static final int EXCERPT_LENGTH = 100;
   private static final int MIN_CSV_COLUMNS = 5;
 
-  // The number of lines at the start of a file that are all checked. After them, only every {@link
-  // #STEP}th line is checked, provided that a line has been accepted. The step is a prime, because
-  // logs alternate between kinds of lines.
+  // The first ALWAYS_CHECKED lines are all checked. After that, once a line has been accepted, only
+  // one in STEP lines is checked. STEP is prime so that the sample covers every kind of line in a
+  // log that alternates between kinds.
   private static final int ALWAYS_CHECKED = 20_000;
   private static final int STEP = 101;
 

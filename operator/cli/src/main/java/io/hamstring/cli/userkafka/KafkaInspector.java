@@ -166,7 +166,7 @@ final class KafkaInspector implements AutoCloseable {
     return offsets;
   }
 
-  /** Empty if Kafka answers with the {@code expected} error. */
+  /** Waits for Kafka's response, and returns empty if it is the {@code expected} error. */
   private <T> Optional<T> awaitUnless(
       Class<? extends KafkaException> expected, KafkaFuture<T> answer, String what)
       throws IOException, InterruptedException {

@@ -44,7 +44,9 @@ public final class CatchUpDetector {
     rounds++;
     boolean isIdle = ends.equals(target);
     target = ends;
-    // Each round moves a record at least one stage further, so one round per stage is enough.
+    // The pipeline has caught up if no record arrived during this round. If producers keep writing,
+    // wait for as many rounds as there are stages: each round moves the original records at least
+    // one stage downstream.
     return isIdle || rounds >= stages.size() && !ends(snapshot, inputTopics).equals(firstInputEnds);
   }
 

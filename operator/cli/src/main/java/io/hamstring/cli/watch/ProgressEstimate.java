@@ -18,9 +18,9 @@ public record ProgressEstimate(double share) {
   private static final Duration MIN_ELAPSED = Duration.ofMinutes(1);
 
   /**
-   * The progress, from 0 to 1, below which no remaining time is shown. Early in a run, most of the
-   * work may have gone into records that are still between stages, which the estimate does not
-   * count.
+   * The progress, from 0 to 1, below which no remaining time is shown. The estimate counts only
+   * records that have passed all stages. It is therefore too low early in a run, when most records
+   * may have passed only some stages.
    */
   private static final double MIN_SHARE_FOR_TIME = 0.25;
 

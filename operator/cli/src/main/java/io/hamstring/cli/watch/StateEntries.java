@@ -13,8 +13,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** A stage's state, materialized from its changelog records. Not thread-safe. */
 public final class StateEntries {
 
-  // The key prefix of a stage's own entries. The stored format is described under "Records of a
-  // changelog" in the recovery module's README.
+  // The first byte of the changelog key of each entry that the stage's code has stored. The
+  // recovery module's README describes the key under "Changelog format".
   private static final byte KEY_OF_STAGE = 'k';
   private static final byte FORMAT_VERSION = 1;
   private static final int VALUE_HEADER = 1 + Long.BYTES;

@@ -10,9 +10,11 @@ import java.util.stream.Stream;
 
 /**
  * The log line rules that a converted stage copied from the configuration of the HAMSTRING project.
- * That project's own stages require its standard rules, but these rules hide DNS queries from the
- * converted pipeline's detectors. The standard rules can therefore be deleted after the migration.
- * Any other rule is a custom one.
+ *
+ * <p>The standard rules are those in {@link #STANDARD}. They are required as long as HAMSTRING's
+ * own stages run. They can be deleted after the migration, because they hide DNS queries from the
+ * converted pipeline's detectors. A rule that is neither standard nor in {@link #BASIC} is a custom
+ * rule.
  */
 record CopiedRules(List<JsonNode> all) {
 
@@ -52,7 +54,11 @@ record CopiedRules(List<JsonNode> all) {
     return new CopiedRules(stage.path("config").path(KEY).valueStream().toList());
   }
 
-  /** Whether the default rules, which require a domain name, can replace the whole list. */
+  /**
+   * Whether the whole list can be deleted after the migration, so that the stage's default rules
+   * apply. The list must contain no custom rule. It must also require a domain name, as the default
+   * rules do.
+   */
   boolean areAllTemporary() {
     return all.contains(HOST_NAME) && own().findAny().isEmpty();
   }

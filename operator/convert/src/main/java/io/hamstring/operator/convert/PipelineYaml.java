@@ -75,8 +75,8 @@ public final class PipelineYaml {
 
   /**
    * Whether the collector feeds a time series inspector. Such a collector keeps its {@code
-   * lookBackLines} after the migration, because the inspector also evaluates the lines that the
-   * collector repeats.
+   * lookBackLines} after the migration. That setting repeats lines of the previous batch, and the
+   * inspector evaluates those lines too.
    */
   private static boolean feedsTimeSeries(JsonNode collector, JsonNode stages) {
     return readers(collector, stages)

@@ -47,8 +47,9 @@ record TopicLimits(ConfigNode topics) {
                 spec.withObject("/config").put(setting.getKey(), setting.getValue().asText()));
     for (var key : RETENTION) {
       var limits = sections().flatMap(section -> section.at("config", key).raw().stream()).toList();
-      // Use the largest limit only if the configuration has a general one. Otherwise, the other
-      // topics use the broker's default, which can be larger.
+      // Use the largest limit only if the configuration also sets this limit for all topics.
+      // Otherwise some topics use the broker's default, which can be larger than any configured
+      // limit.
       if (spec.path("config").has(key) && limits.stream().distinct().count() > 1) {
         var largest = limits.stream().max(BY_SIZE).orElseThrow().asText();
         spec.withObject("/config").put(key, largest);

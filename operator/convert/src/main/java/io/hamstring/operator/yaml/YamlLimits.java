@@ -22,8 +22,8 @@ final class YamlLimits {
   private static final int MAX_TEXT_OF_DOCUMENT = 3 << 20;
 
   /**
-   * The maximum number of characters per file. It covers both scalar text and the paths under which
-   * line numbers are stored.
+   * The maximum number of characters per file. It counts the text of scalars, and also the field
+   * paths, such as {@code spec.stages[0].name}, that are kept for looking up line numbers.
    */
   private static final int MAX_CHARACTERS_OF_FILE = 32 << 20;
 

@@ -31,10 +31,11 @@ import java.util.concurrent.TimeUnit;
  * requests while all workers answer. Only the methods of {@link Heartbeats.Listener} may be called
  * on other threads than the fencing thread.
  *
- * <p>A failed poll also raises a suspicion, because a newly elected operator has no heartbeat
- * connection to a worker that is already lost, and workers behind a service mesh proxy have none
- * either. The number of suspects is limited, because the checks share a Kafka client with the
- * fencing of dead workers.
+ * <p>Missed polls count because some workers have no heartbeat connection: those behind a service
+ * mesh proxy, and those that were lost before this operator became the leader.
+ *
+ * <p>The number of workers that are checked concurrently is limited, because the checks share a
+ * Kafka client with the fencing of dead workers.
  */
 final class FrozenWorkerMonitor implements Heartbeats.Listener {
 

@@ -38,7 +38,10 @@ public final class BrokerRouting {
     return Optional.ofNullable(lookupBroker);
   }
 
-  /** The slowest first response on a new connection since the last call, without the login. */
+  /**
+   * The longest time that a broker took for its first response on a new connection, since the last
+   * call of this method. The time for TLS and authentication is not included.
+   */
   public Duration takeSlowestResponse() {
     return Duration.ofMillis(slowestResponseMillis.getAndSet(0));
   }
@@ -53,8 +56,8 @@ public final class BrokerRouting {
   }
 
   /**
-   * Records a response. Bootstrap connections, which have negative IDs, are no responders because
-   * they only supply the first broker list.
+   * Records a response. Bootstrap connections, which have negative IDs, are not added to {@link
+   * #responders}, because they only supply the first broker list.
    */
   void onResponse(String connectionId) {
     responses.incrementAndGet();
