@@ -8,8 +8,8 @@ import java.util.Set;
 /** Describes the effect of a replay on the workers, as a phrase that can follow "would". */
 public final class ReplayEffect {
 
-  // Phrases of the dry-run message that {@link #losesState} searches for. They must not be
-  // reworded, because the CLI reads messages from operators of any release.
+  // {@code losesState} searches a dry run's message for these phrases. Do not reword them: the CLI
+  // calls that method on messages from operators of any release.
   private static final String CLEARED = " is cleared";
   private static final String REFILLED = ", and filled";
 

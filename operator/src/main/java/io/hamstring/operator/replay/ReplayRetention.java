@@ -13,7 +13,7 @@ final class ReplayRetention {
    */
   private static final int HISTORY = 10;
 
-  /** The total size limit for the partitions and dead letters that all replays list. */
+  /** The size limit for the lists of partitions and dead letters, summed over all replays. */
   private static final int MAX_DETAIL_BYTES = 400 << 10;
 
   private ReplayRetention() {}

@@ -132,9 +132,9 @@ record ReplayStep(
   }
 
   /**
-   * Describes how many dead letters remain after a request that has run before. Finding the
-   * request's ID in Kafka does not prove that all were processed, because the ID is committed
-   * before the workers start.
+   * Describes how many dead letters remain for a request that has already run. The request counts
+   * as run once its ID is in the offset metadata. That ID is committed before the workers start, so
+   * they may not have processed every dead letter.
    */
   private String remainingDeadLetters(Replay replay, OffsetPlanner planner) {
     if (replay.action() != ReplayRequest.Action.DEAD_LETTERS) {
@@ -152,9 +152,9 @@ record ReplayStep(
   }
 
   /**
-   * Returns how far the database is behind, according to the workers' checks since the request was
-   * made. Older checks are ignored, because a database restore may have finished just before the
-   * request or after its dry run.
+   * Returns how far the stage's database is behind Kafka, as reported by the workers. Only checks
+   * that they made after the request count. An older check can be outdated, because a database
+   * restore may have finished just before the request or after its dry run.
    */
   private DatabaseGaps gapsFor(Replay replay) {
     var askedAt = replay.phase() == Replay.Phase.DRY_RUN ? now : replay.since();

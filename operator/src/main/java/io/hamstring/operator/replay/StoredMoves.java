@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Stores the moves of a replay in its status: as objects or, if there are many, as packed strings
- * of about a fifth of the size.
+ * Stores a replay's offset changes ("moves") in its status. Each move is stored as an object. If
+ * there are many, they are packed into strings instead, which take about a fifth of the space.
  */
 final class StoredMoves {
 

@@ -9,8 +9,8 @@ import java.util.Map;
  * The partitions in which a stage is blocked, with the offsets at which they are blocked.
  *
  * @param atRecord the partitions that are blocked by a record
- * @param forDecision the partitions whose state does not match their offset, or was written by an
- *     unproven version
+ * @param forDecision the partitions that wait for a user to keep or discard their state, because
+ *     the state does not match their offset or was written by an unproven version
  */
 record WaitingPartitions(Map<Partition, Long> atRecord, Map<Partition, Long> forDecision) {
 

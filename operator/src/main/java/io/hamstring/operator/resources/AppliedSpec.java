@@ -119,8 +119,9 @@ public record AppliedSpec(String uid, long generation, String spec) {
   /**
    * Returns the pipeline with the spec that determines which consumer groups and intermediate
    * topics it owns. That is the last applied spec or, if none is stored, the resource's own spec.
-   * The result is empty if the resource's own spec was refused because another pipeline uses these
-   * names, or if the stored spec is unreadable.
+   *
+   * @return empty if the stored spec is unreadable. Also empty if none is stored and the resource's
+   *     own spec was refused for using another pipeline's groups or topics.
    */
   public static Optional<HamstringPipeline> withEffectiveSpec(HamstringPipeline resource) {
     var applied = stored(resource);

@@ -32,8 +32,8 @@ record ConfigMapUsers(KubernetesClient client) {
    * does not have to cache ReplicaSets.
    *
    * @param deployments the Deployments that are kept
-   * @param leftOver the ConfigMaps to be deleted; pods are listed only if at least one of these is
-   *     in no pod template
+   * @param leftOver the ConfigMaps that the caller wants to delete. If pod templates still use all
+   *     of them, the request for the pods is skipped.
    * @return empty if the pods or ReplicaSets cannot be listed
    */
   Optional<Set<String>> namesInUse(
@@ -77,7 +77,7 @@ record ConfigMapUsers(KubernetesClient client) {
           .list()
           .getItems();
     } catch (KubernetesClientException failed) {
-      // The API server of the local run has no ReplicaSets.
+      // The API server that `hamstring run` provides for local runs does not support ReplicaSets.
       if (failed.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
         return List.of();
       }

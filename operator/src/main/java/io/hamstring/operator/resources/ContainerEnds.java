@@ -86,9 +86,9 @@ final class ContainerEnds {
   }
 
   /**
-   * Reads the container's last termination. If the container is not running, the count is the
-   * restart count plus one, because the kubelet counts a restart only when the next container
-   * starts.
+   * Reads the container's last termination, and how often it has terminated. The kubelet counts a
+   * restart only when the next container starts. A container that is not running has therefore
+   * terminated once more than its restart count says.
    */
   private static ContainerEnd endOf(ContainerStatus container) {
     int restarts = Objects.requireNonNullElse(container.getRestartCount(), 0);

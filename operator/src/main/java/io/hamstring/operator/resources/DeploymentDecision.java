@@ -55,8 +55,9 @@ public record DeploymentDecision(
       patch.withObject("/metadata/annotations").putNull(HALTED);
     }
     if (!isApplied && !patch.isEmpty()) {
-      // Clear the hash. Otherwise, if the edit is reverted, this patch would look like an external
-      // change.
+      // After this patch, the Deployment no longer matches the hash of its last applied state, so
+      // remove that hash. Otherwise, if the user reverts the spec edit, the operator would report
+      // its own patch as an external change.
       patch.withObject("/metadata/annotations").putNull(ResourceApplier.APPLIED_HASH);
     }
     return patch.isEmpty() ? Optional.empty() : Optional.of(patch.toString());

@@ -28,9 +28,10 @@ import java.util.stream.Stream;
 final class ObjectCompactor {
 
   /**
-   * Identifies a shared part by its type and JSON hash. The part's own {@code hashCode} evaluates
-   * quantities, which can fail or be slow. The hash is not truncated, because a collision would mix
-   * up the pods of two tenants.
+   * The lookup key for a piece of an object that several objects can share, such as a probe. It
+   * uses a hash of the JSON, because fabric8's {@code hashCode} parses resource quantities, which
+   * can fail or be slow. The hash is not truncated, because a collision would mix up the pods of
+   * two tenants.
    */
   private record Content(Class<?> type, HashCode json) {}
 

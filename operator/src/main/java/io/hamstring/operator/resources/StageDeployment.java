@@ -163,8 +163,9 @@ public final class StageDeployment {
   }
 
   /**
-   * Describes what the rollout changes. The fallback text is "the pod template", for example after
-   * {@code kubectl rollout restart}, which changes the pod template but not its hash.
+   * Describes what the rollout changes. If there is no earlier version to compare with, the result
+   * is just "the pod template". This happens after {@code kubectl rollout restart}, for example,
+   * which changes the pod template but not its version hash.
    */
   private String change(Optional<PodTemplateSpec> proven) {
     return proven

@@ -52,8 +52,9 @@ public final class LeaseWatchdog implements Interceptor, AutoCloseable {
   }
 
   /**
-   * Records when a Lease write was first sent. A retry keeps the time of the first attempt, because
-   * it carries the same renewal time, from which the other candidates compute the expiry.
+   * Records when a Lease write was first sent. A retry does not update this time, because the retry
+   * sends the same {@code renewTime}. The other candidates compute the Lease's expiry from that
+   * field.
    */
   @Override
   public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {

@@ -8,8 +8,9 @@ import java.util.Set;
 
 /**
  * Finds the pipelines that may use a consumer group or another {@link ExclusiveResources exclusive
- * name}, so that callers do not have to check all pipelines. A name is indexed with and without its
- * Kafka address, for each pipeline that owns, requests or previously owned it. Thread-safe.
+ * name}, so that callers do not have to check all pipelines. A name leads to each pipeline that
+ * owns, requests or previously owned it. Names include their Kafka cluster's address, and can be
+ * looked up with or without that address. Thread-safe.
  *
  * <p>A name stays in the index until its pipeline is deleted, because a worker of an earlier spec
  * can restart.

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds unknown {@code hamstring.io/} annotations and malformed values. Some entries can refer to
- * something that no longer exists, such as a trusted version or a removed stage. Only the format of
- * those entries is checked.
+ * Finds unknown {@code hamstring.io/} annotations and malformed values. Some annotations are
+ * allowed to name a version or stage that no longer exists, so only the format of their values is
+ * checked.
  *
  * @param pipeline empty if the spec is invalid, in which case names are not looked up
  */

@@ -51,8 +51,9 @@ final class BuiltInStageSettings {
   }
 
   /**
-   * Validates the stage's sidecar settings. Problems are only warnings, because the pipeline can
-   * still be running, either with its previous workers or with an image of another release.
+   * Validates the stage's sidecar settings. An invalid setting is only a warning, because the stage
+   * may work anyway: its previous workers can still be running, or its image can be of another
+   * release.
    */
   private static List<SpecProblem> sidecarWarnings(PipelineStage stage) {
     var settings = stage.settings().stage();

@@ -3,10 +3,12 @@ package io.hamstring.operator.spec;
 import java.util.Optional;
 
 /**
- * The entry of {@link PipelineAnnotations#DROP_RECORDS} for one stage. It applies to only one edit,
- * so that a forgotten annotation loses no records.
+ * One stage's entry in the {@code hamstring.io/drop-records} annotation. The entry allows a spec
+ * edit to discard the stage's unprocessed records. It works only once, so that a forgotten
+ * annotation does not make later edits lose records.
  *
- * @param text the stage's name, optionally followed by {@code @} and a token
+ * @param text the stage's name, optionally followed by {@code @} and any token. Changing the token
+ *     makes the entry work again.
  */
 public record DropRecordsEntry(String stage, String text) {
 
@@ -32,8 +34,8 @@ public record DropRecordsEntry(String stage, String text) {
   }
 
   /**
-   * The warning shown while a stage's unprocessed records are kept because its entry was already
-   * used.
+   * The warning that this entry belongs to an earlier edit, so the stage's remaining records are
+   * processed instead of discarded.
    */
   public String usedWarning() {
     return ("annotation %s: '%s' belongs to an earlier edit, so the waiting records are processed; to"

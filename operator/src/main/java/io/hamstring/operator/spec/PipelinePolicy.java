@@ -122,8 +122,8 @@ public record PipelinePolicy(
   }
 
   /**
-   * Returns a warning for each token file in {@code allowedUrls} that is not restricted to specific
-   * namespaces and brokers.
+   * Returns a warning for each token file in {@code allowedUrls} that any pipeline can use, because
+   * no {@link TokenFileBinding} restricts it.
    *
    * @param allowedUrls the value of {@link #ALLOWED_URLS_PROPERTY}
    */

@@ -28,7 +28,8 @@ final class SpecLimits {
   private static final int MAX_KEY_BYTES = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
 
   /**
-   * The number of path segments shown in a problem, which is enough to reach every free-form field.
+   * How many segments of a field's path a problem shows. This is enough to identify each free-form
+   * field of the spec.
    */
   private static final int NAMED_LEVELS = 4;
 

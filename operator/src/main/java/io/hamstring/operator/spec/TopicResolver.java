@@ -79,8 +79,8 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
   }
 
   /**
-   * The partition count for a new topic. Monitoring topics get one partition, as in the HAMSTRING
-   * project, because there are many of them.
+   * The partition count for a new topic. Each table of HAMSTRING's monitoring database has its own
+   * topic. There are many of these topics, so they get one partition each, as they do in HAMSTRING.
    */
   private int partitions(String topic) {
     return MonitoringTopics.tableOf(topic).isPresent() ? 1 : spec.partitions;

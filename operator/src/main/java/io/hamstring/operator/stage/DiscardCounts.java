@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * How many records the proven workers had dead-lettered or skipped before a canary failed. Storing
- * the counts preserves this evidence across operator restarts.
+ * How many records the proven version's workers had discarded (dead-lettered or skipped) before a
+ * canary failed on a record. If the counts rise afterwards, the record may be bad, so the canary is
+ * not blamed. The counts are stored, so that they survive an operator restart.
  *
  * @param discards the count per worker process; null until the workers are observed
  * @param discardedAt when a count last increased, or null
@@ -18,9 +19,10 @@ public record DiscardCounts(SortedMap<String, Long> discards, Instant discardedA
 
   /**
    * The minimum time between updates of the stored counts, because each update rewrites the
-   * ConfigMap. The counts can therefore be this much out of date. A record that a proven worker
-   * discarded up to this long before a canary failed then also keeps that failure from counting
-   * against the canary.
+   * ConfigMap.
+   *
+   * <p>A discard up to this long before a canary's failure can therefore look as if it came after
+   * the failure. In that case, the canary is not blamed for the failure.
    */
   private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(30);
 

@@ -8,13 +8,14 @@ import java.util.Optional;
  * A spec whose canary has failed on valid records. An upgrade, a restart or a Secret change gives
  * the spec a new version, but only an edit makes it a different spec.
  *
- * <p>After a Secret change, the old values may be revoked at any time, so the workers need the new
- * values. The failed spec cannot be trusted to replace those workers. The operator therefore first
- * rolls out a <em>renewal</em>, which is the proven pod template with the new Secret values. Once
- * the renewal is proven, the failed spec is retried alongside it.
+ * <p>If a Secret changes, the running workers must be replaced, because the old values may be
+ * revoked at any time. Their replacements must not run the failed spec. The operator therefore
+ * first rolls out a <em>renewal</em>, which is the proven pod template with the new Secret values.
+ * Once the renewal is proven, the failed spec is retried alongside it.
  *
  * @param version the latest version of the spec
- * @param isSpecUnchanged copied from the {@linkplain RolloutHistory.Trial trial} that failed
+ * @param isSpecUnchanged whether an upgrade, a Secret or a restart created the failed version, with
+ *     no spec edit since the proven one
  * @param renewal the version of the latest renewal; null if the proven version needs none
  * @param isRenewing whether the renewal is rolled out instead of the spec
  */
@@ -30,9 +31,10 @@ public record FailedSpec(
   }
 
   /**
-   * The spec whose trial has just failed on valid records, if any. One confirmed failure is
-   * normally enough. If the Secret values have changed since the proven workers started, they may
-   * be the cause, so only a final failure counts.
+   * The spec whose canary has just failed on valid records, if any. A failure is confirmed once the
+   * proven workers have processed the same record, and one confirmed failure is normally enough. If
+   * the Secret values have changed since the proven workers started, the new values may be the
+   * cause. The spec then counts as failed only once the operator has stopped retrying it.
    */
   private static Optional<FailedSpec> newlyFailed(RolloutHistory history) {
     return Optional.ofNullable(history.trial())
@@ -60,8 +62,9 @@ public record FailedSpec(
     if (required.isEmpty() || request.annotations().trusts(request.version())) {
       return with(request.version(), null, false);
     }
-    // Skip a failed renewal if the spec gets a new version, as it does from the restart annotation.
-    // The new Secret values may work only with the latest spec.
+    // If the renewal has failed and the spec then gets a new version, for example from the restart
+    // annotation, skip the renewal and roll out the spec. The new Secret values may work only with
+    // the latest spec.
     var isSkipped =
         required.get().equals(renewal)
             && (!isRenewing

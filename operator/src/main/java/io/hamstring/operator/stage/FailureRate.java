@@ -23,18 +23,19 @@ final class FailureRate {
   private static final double STEP = Math.sqrt(10);
 
   /**
-   * How many consecutive good records are required to conclude that the stage has no bad records.
-   * If a failure rate is already known, this number is multiplied by the rate's records per
-   * failure.
+   * Sets how many consecutive good records show that a stage has no bad records. Without a known
+   * failure rate, 100 are enough. With a known rate of one failure in N records, 100 times N are
+   * required.
    */
   private static final long EVIDENCE_FOR_NONE = 100;
 
   private FailureRate() {}
 
   /**
-   * Computes the failure rate as the number of records per discard, rounded down to 10, 32, 100,
-   * 316 and so on. The {@code known} rate is kept until the counts differ from it by clearly more
-   * than random variation, because each change rewrites the ConfigMap.
+   * Computes the failure rate as the number of records per discarded record. The result is rounded
+   * down to a power of the square root of 10, such as 10, 32, 100 or 316. Each change rewrites the
+   * ConfigMap, so the {@code known} rate is kept unless the counts differ from it by clearly more
+   * than random variation.
    */
   static Tolerance of(Tolerance known, long records, long discards) {
     if (known instanceof Measured rate) {

@@ -44,8 +44,8 @@ final class HistoryUpdate {
     var context = before.with(withFailureRateAndOutputs(withProof(before), before.live()));
     context = context.with(context.history().withFailedSpec(FailedSpec.update(context)));
     var trial = context.history().trial();
-    // Exclude a version that has just been proven, because another of its workers may still report
-    // a failure.
+    // Stop tracking the trial as soon as its version is proven. Another worker of that version may
+    // still report a failure, which must not be recorded.
     var isTried =
         trial != null && trial.version().equals(context.wanted()) && !context.isWantedProven();
     if (isTried) {
@@ -72,7 +72,8 @@ final class HistoryUpdate {
     if (history.state() == VersionState.FIRST) {
       return history.withProofOf(live.hasReadyPods() ? runningVersion(live) : context.wanted());
     }
-    // The Deployment's version may pass its trial just as the next version is being applied.
+    // Check the Deployment's version too, because it may pass its trial just as the next version is
+    // being applied.
     for (var version : List.of(context.wanted(), live.version())) {
       if (version.equals(history.proven())) {
         return history;
@@ -137,9 +138,9 @@ final class HistoryUpdate {
   }
 
   /**
-   * Whether the pod is only waiting, for example for a node or an image. A pod without a node
-   * counts as waiting only until the start timeout. Its node pool may be gone permanently, and then
-   * only another version helps.
+   * Whether the pod is only waiting, for example for a node or an image. A pod that matches no node
+   * counts as failing after the start timeout, because its node pool may be gone permanently. Only
+   * a rollout of another version can fix that.
    */
   private static boolean isOnlyWaiting(StartProblem problem, PlanningContext context) {
     return problem.kind() == StartProblem.Kind.NO_NODE

@@ -65,8 +65,9 @@ record PlanningContext(
   }
 
   /**
-   * Whether the rollout of the wanted version may start now. A rollout that a spec edit has started
-   * needs no rollout slot, and neither does one that replaces no working pods.
+   * Whether the rollout of the wanted version may start now. Most rollouts must wait for one of the
+   * operator's limited rollout slots. The exceptions include rollouts that a spec edit has started,
+   * and rollouts that replace no working pods.
    */
   boolean mayStart() {
     if (live.version().equals(wanted())) {
@@ -148,9 +149,9 @@ record PlanningContext(
   }
 
   /**
-   * Whether the user has reverted to the previously proven version, and that version now fails on
-   * records. A crash before any of its workers has run does not count, because that is a start
-   * failure.
+   * Whether the user has reverted to the version that was proven before the current one, and that
+   * older version now fails on records. A crash counts only if one of its workers has run. An
+   * earlier crash is a start failure.
    */
   boolean isFailedRevert() {
     return wanted().equals(history.previous())

@@ -13,12 +13,13 @@ import java.util.stream.Stream;
 
 /**
  * Tracks the records on which a version failed its canary trial. Each failure gets a {@link
- * Verdict}, based on whether the proven workers then process the same records. After two confirmed
- * failures, the failure is final if a rollback is possible. Failures that overlap in time count
- * once, because one fault in a dependency can cause all of them.
+ * Verdict}. It is confirmed if the proven version's workers then process the same records
+ * successfully. After two confirmed failures, the operator stops retrying the version, provided
+ * that a rollback is possible. Failures that overlap in time count once, because one fault in a
+ * dependency can cause all of them.
  *
- * @param offsets the highest failed offset per partition. It identifies repeated reports, because
- *     workers keep reporting their last failure.
+ * @param offsets the highest failed offset per partition. Workers keep reporting their last
+ *     failure, so only a higher offset counts as a new one.
  * @param pending the records of the failure that has no verdict yet
  * @param provenFailingSince since when a proven worker has been failing; null if none is failing,
  *     and none was seen failing during the pending failure
@@ -78,8 +79,9 @@ public record RecordFailures(
       return reported;
     }
     var current = proven.discardsByProcess();
-    // Keep the stored discard counts while a canary has not responded. The canary may already have
-    // failed, and any later discards by the proven workers must still show up as an increase.
+    // A failure is judged by comparing the proven workers' discard counts before and after it. A
+    // canary that has not responded may already have failed, so keep the stored counts as the
+    // "before" values.
     var keepsCounts =
         counts.areObserved()
             && reported.pending.isEmpty()
@@ -128,8 +130,8 @@ public record RecordFailures(
 
   private Verdict verdictOf(WorkerEvidence proven, Map<String, Long> discards) {
     if (counts.areExceededBy(discards)) {
-      // The discards excuse the failure only if there are earlier counts to compare with.
-      // Otherwise, they may be months old.
+      // The proven workers have discarded records too, so the canary's record may be bad. Without
+      // earlier counts to compare with, this proves nothing: the discards may be months old.
       return counts.areObserved() ? Verdict.EXCUSED : Verdict.INCONCLUSIVE;
     }
     var isCommitted = pending.stream().allMatch(proven::hasCommitted);

@@ -15,10 +15,12 @@ import java.util.stream.Stream;
  * @param proven the last proven version
  * @param trial null while the version of the spec is the proven one
  * @param failures the latest versions that have failed and not recovered since
- * @param room null unless this rollout stops an old worker first
+ * @param room set if this rollout stops an old worker to free capacity for a new one; otherwise
+ *     null
  * @param predecessor name of the stage that has the proven version; null unless the stage was
  *     renamed
- * @param tolerance what the {@link FailureRate} of the proven versions allows an ordinary trial
+ * @param tolerance how many failing records a canary's first trial tolerates, based on the {@link
+ *     FailureRate} of the proven versions
  * @param outputs what is known about the proven version's output, or null
  * @param previous the version that was proven before the current one, or null
  * @param failedSpec the latest spec that has failed on valid records alongside this proven version,

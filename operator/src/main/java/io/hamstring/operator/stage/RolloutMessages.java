@@ -40,8 +40,8 @@ final class RolloutMessages {
 
   static String failed(PlanningContext context, Failure failure) {
     var retrial = new TrialProgress(context).runningRetrial().map(RolloutMessages::retrial);
-    // During a retrial, only advise waiting if there are enough old workers. Otherwise, records may
-    // be piling up, so the message needs a remedy.
+    // While the failed version is being tried again, advise the user to wait for the result. If the
+    // stage lacks old workers, records may be piling up, so give a remedy instead.
     if (retrial.isPresent() && !lacksOldWorkers(context)) {
       return "%s. The rollout changed %s. %s; wait for the result"
           .formatted(failure.reason(), failure.change(), retrial.get());

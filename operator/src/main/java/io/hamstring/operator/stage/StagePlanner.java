@@ -81,10 +81,14 @@ public final class StagePlanner {
   }
 
   /**
-   * Whether the Deployment may run its existing pod template if the new one is rejected. It must
-   * not if the brokers, group or topics have changed, because the workers would use those of the
-   * old spec. It also must not while a replay is unfinished. The replay waits for the spec to be
-   * applied, and the workers must not advance before it runs.
+   * Whether the Deployment may run its existing pod template if Kubernetes rejects the new one. Two
+   * cases forbid this:
+   *
+   * <ul>
+   *   <li>The brokers, group or topics have changed. The workers would still use the old ones.
+   *   <li>A replay is unfinished. It waits for the spec to be applied, and the workers must not
+   *       move their offsets before it runs.
+   * </ul>
    */
   private boolean mayRunOldTemplate() {
     return context.keepsWiring() && !request.hasOpenReplay();

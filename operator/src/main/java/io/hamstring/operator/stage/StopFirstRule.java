@@ -15,8 +15,8 @@ final class StopFirstRule {
     ONE,
     /**
      * All old pods may stop. This is needed if the stage has more replicas than fit into the
-     * cluster. With a limit of one, Kubernetes would stop only a pending pod, which frees no
-     * capacity.
+     * cluster, so that some old pods are pending. With {@code ONE}, Kubernetes would stop a pending
+     * pod, which frees no capacity.
      */
     ALL
   }
@@ -56,8 +56,8 @@ final class StopFirstRule {
         ready == 0 && (context.history().trial() == null || context.isProvenBroken());
     var hasFailedOtherwise =
         context.failure().filter(failure -> failure.kind() != Failure.Kind.NO_ROOM).isPresent();
-    // With several replicas, a single ready pod survives, because Kubernetes stops the unready pods
-    // first.
+    // Kubernetes stops unready pods first. If only one of several replicas is ready, that pod
+    // therefore keeps running.
     var keepsOneReady = ready > 1 || ready == 1 && context.replicas() > 1;
     var problem = hasNothingToLose ? context.startProblem() : context.overdueProblem();
     return live.version().equals(context.wanted())

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 record TrialProgress(PlanningContext context) {
 
   /**
-   * How long a canary's commit or failure counts as recent. This is shorter than the canary's
-   * backoff after a failure. A recent commit therefore belongs to the current attempt, and a recent
-   * failure means that no retrial has started yet.
+   * How long a canary's commit or failure counts as recent. After a failure, a canary pauses for
+   * longer than this before it starts another trial. A recent commit therefore means that the new
+   * trial is running, and a recent failure means that the canary is still pausing.
    */
   private static final Duration RECENT = Duration.ofSeconds(30);
 

@@ -15,11 +15,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Decides the terms of a canary trial, which the workers read from the rollout ConfigMap.
+ * Decides the terms of a canary trial, such as its duration and how many failing records it
+ * tolerates. The workers read the terms from the rollout ConfigMap.
  *
- * <p>The proven version's failure rate decides only how many failures an ordinary trial tolerates.
- * After a failure on a record, the {@link Verdict} decides whether the retrial keeps that
- * tolerance.
+ * <p>In a version's first trial, the tolerance follows from the proven version's failure rate. If
+ * the canary fails on a record, it gets a retrial. The {@link Verdict} on that failure decides
+ * whether the retrial has the same tolerance or none.
  */
 record TrialTerms(PlanningContext context, Trial trial) {
 
@@ -54,9 +55,14 @@ record TrialTerms(PlanningContext context, Trial trial) {
   }
 
   /**
-   * The verdict on the canary's latest failure. It is {@code UNAVAILABLE} if no proven worker can
-   * process the failed record for comparison, unless the spec already has a confirmed failure. It
-   * is also {@code UNAVAILABLE} if {@link #unblocksProvenCode} applies.
+   * The verdict on the canary's latest failure, which comes from how the proven workers handled the
+   * same record. It is {@code UNAVAILABLE} in two cases:
+   *
+   * <ul>
+   *   <li>No proven worker can process the record, and the spec has not failed on valid records
+   *       before.
+   *   <li>The proven version is blocked on a record, and the new one changes only {@code onPoison}.
+   * </ul>
    */
   Verdict verdict() {
     var hasFailedOnValidRecords = trial.recordFailures().confirmed() > 0 || context.hasSpecFailed();
@@ -82,10 +88,10 @@ record TrialTerms(PlanningContext context, Trial trial) {
     if (trial.baseline().tolerance() instanceof Tolerance.Measured recent) {
       return recent;
     }
-    // A canary without other workers is given a default tolerance in two cases, so that a single
-    // bad record does not fail its trial. Either a rollback is impossible, so a failure would stop
-    // the stage. Or the failure rate is unknown and the proven version can discard records, so bad
-    // records may be normal.
+    // A canary without other workers gets a default tolerance, so that one bad record does not fail
+    // its trial. This applies if a rollback is impossible, because a failure would then stop the
+    // stage. It also applies if bad records may be normal: the proven version can discard records,
+    // and its failure rate is unknown.
     var remembered = context.history().tolerance();
     var mayHaveBadRecords =
         remembered instanceof Tolerance.Unknown

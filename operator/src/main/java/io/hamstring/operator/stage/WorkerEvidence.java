@@ -227,9 +227,10 @@ record WorkerEvidence(LiveStage live, String version) {
    * Adds this version's blocked records, failure rate and batch time to the baseline against which
    * the {@code onTrial} version is compared.
    *
-   * <p>The blocked records in {@code before} are kept, because an old worker stops reporting a
-   * partition once a new worker takes it over. A worker that has started with different Secret
-   * values is on trial itself, so its blocked records do not count.
+   * <p>A blocked record is one on which a worker is stuck. Those in {@code before} are kept,
+   * because an old worker stops reporting a partition once a new worker takes it over. Workers that
+   * have started with different Secret values are ignored here, because they are on trial
+   * themselves.
    */
   Baseline extend(Baseline before, String onTrial) {
     var blocked = new TreeSet<>(before.blocked());
@@ -265,10 +266,12 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   /**
-   * Advances a partition's entry in {@code blocked} to the record at which an earlier canary
-   * reached its failure limit. This happens in a series of bad records if an edit raised the limit
-   * too little. The proven version's workers may be gone by then, so they cannot report the new
-   * offset.
+   * Advances a partition's entry in {@code blocked} to the later record at which an earlier canary
+   * reached {@code onPoison.maxConsecutive}.
+   *
+   * <p>This happens if an edit raises that limit, but not enough to get past a series of bad
+   * records. The proven version's workers may be gone by then, so only the canary can report the
+   * new offset.
    */
   private static void moveBlock(Set<String> blocked, PartitionReport limited) {
     var id = RolloutState.recordId(limited).orElseThrow();

@@ -22,7 +22,8 @@ record OlderWorkers(String operatorRelease) {
     if (stage.template().worker().getImage() == null) {
       return Optional.empty();
     }
-    // During a rollout, the newest worker release is assumed to be the one in the spec's image.
+    // During a rollout, the workers can report different releases. Assume that the newest one comes
+    // from the image in the spec.
     return observation
         .reports()
         .map(report -> Optional.ofNullable(report.diagnostics().release()).orElse(UNREPORTED))

@@ -56,8 +56,8 @@ public final class StateEvaluator {
   }
 
   /**
-   * Restores the stages' observation windows from the status. The first reconciliation requires
-   * them to check an edit.
+   * Restores each stage's recent observations from the status. Call this before the first
+   * reconciliation, which uses them to check a spec edit.
    */
   public void restoreWindows(HamstringPipeline resource) {
     PersistedState.restoreWindows(
@@ -100,10 +100,13 @@ public final class StateEvaluator {
   }
 
   /**
-   * Returns the status against which the next status is compared. This is the status that the
-   * operator wrote last, until someone else changes the resource. The stored status is not used
-   * before that, because the API server prunes fields that an outdated CRD lacks, and would prune
-   * them again after each write. A status from a previous operator process counts as just written.
+   * Returns the status with which the next status is compared, to decide whether to write it.
+   *
+   * <p>This is normally the status that the operator last wrote. The resource's own status is used
+   * only after someone else has changed the resource. It can lack fields that an outdated CRD does
+   * not define, so always comparing with it would cause endless writes.
+   *
+   * <p>After an operator restart, the resource's status counts as just written.
    */
   private static WrittenStatus written(
       HamstringPipeline resource, PipelineState before, Instant now) {

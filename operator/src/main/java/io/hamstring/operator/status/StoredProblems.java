@@ -32,9 +32,12 @@ final class StoredProblems {
   }
 
   /**
-   * Whether the problem {@code is} counts as new, given the previous problem {@code was} of the
-   * same type, which may be null. A changed reason also counts as new if the new reason has its own
-   * alert. An example is a change from dead letters to a blocked partition.
+   * Whether a problem counts as new. It does if its type was not active before, or if its reason
+   * has changed to one with its own alert. An example is a change from dead letters to a blocked
+   * partition.
+   *
+   * @param was the previous problem of the same type, or null
+   * @param is the current problem
    */
   static boolean isNew(PipelineCondition was, PipelineCondition is) {
     return was == null || Trait.OWN_ALERT.appliesTo(is.reason) && !is.reason.equals(was.reason);

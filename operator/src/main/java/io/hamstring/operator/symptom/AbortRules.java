@@ -46,8 +46,8 @@ final class AbortRules {
     long refused =
         evidence.freshReports().stream()
             .filter(evidence::isRefusedByKafka)
-            // Count lost-producer failures too. The worker reports that cause if Kafka also refuses
-            // the abort.
+            // Count PRODUCER_LOST failures too. A worker reports that cause if Kafka refuses a
+            // transaction and then also refuses to abort it.
             .flatMap(report -> WriteFailures.of(report, true).stream())
             .filter(failures -> failures.lasted().compareTo(MIN_REFUSAL) >= 0)
             .count();

@@ -24,12 +24,13 @@ final class DataLossRules {
   private DataLossRules() {}
 
   /**
-   * The {@code DataLoss} condition of a running stage.
+   * The {@code DataLoss} condition of a running stage. Both the operator and the workers can detect
+   * a loss.
    *
-   * <p>If the operator has detected a replaced cluster, that finding takes precedence, because a
-   * worker mistakes it for recreated topics. For a truncated log, the workers' reports take
-   * precedence, because they are more detailed. Reports from before the operator's finding are
-   * ignored, because they would hide a later Kafka restore.
+   * <p>For a replaced cluster, the operator's finding is reported, because workers mistake a new
+   * cluster for recreated topics. For a truncated log, the workers' reports are preferred, because
+   * they are more detailed. Worker reports of a loss before the operator's finding are ignored, so
+   * that an old loss does not hide a later Kafka restore.
    */
   static ObservedCondition dataLoss(StageEvidence evidence) {
     var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));

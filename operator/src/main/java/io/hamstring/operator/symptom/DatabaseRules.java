@@ -49,8 +49,8 @@ final class DatabaseRules {
   }
 
   /**
-   * The alert for a database that is ahead of Kafka. It quotes only one worker, because that remedy
-   * applies to all partitions.
+   * The alert for a database that is ahead of Kafka. It quotes only one worker, because the remedy
+   * in that worker's message applies to all partitions.
    */
   private static Optional<ObservedCondition> aheadOfKafka(StageEvidence evidence) {
     var details = detailsOf(evidence, WorkerProblem.Kind.DATABASE_AHEAD);

@@ -6,8 +6,9 @@ package io.hamstring.operator.symptom;
  */
 enum EndEvidence {
   /**
-   * No further evidence is required. The rule either reports when it cannot decide, or counts
-   * events in a time window, so that the problem expires on its own.
+   * The problem clears as soon as its rule no longer detects it. This suits a rule that reports
+   * when it lacks the data to decide. It also suits a rule that counts events in a time window,
+   * where the problem expires on its own.
    */
   RULE,
   /**

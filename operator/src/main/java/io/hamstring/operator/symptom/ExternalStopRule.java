@@ -9,7 +9,7 @@ import java.util.Map;
 /** The {@code FallingBehind} rule for a stage that KEDA or a user has scaled to zero. */
 public final class ExternalStopRule {
 
-  /** Keeps the condition unchanged while the stage's lag is unknown. */
+  /** The result while the stage's lag is unknown. It leaves the current condition unchanged. */
   public static final ObservedCondition NOT_OBSERVED =
       SymptomType.FALLING_BEHIND.healthy().keepingEarlier();
 

@@ -50,9 +50,9 @@ record LookupTableRules(StageEvidence evidence) {
   }
 
   /**
-   * Returns the lookup table alert for the {@code type} condition if there is one, and otherwise
-   * {@code found}, the result of the condition's other rules. {@code found} also takes precedence
-   * if its fault affects more than the table, such as a Kafka outage.
+   * Chooses between the lookup table alert for the {@code type} condition and {@code found}, the
+   * result of that condition's other rules. The table alert wins if there is one, unless {@code
+   * found} reports a wider fault, such as a Kafka outage.
    */
   ObservedCondition over(SymptomType type, ObservedCondition found) {
     boolean hasWiderFault =

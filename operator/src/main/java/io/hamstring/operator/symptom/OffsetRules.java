@@ -53,8 +53,9 @@ final class OffsetRules {
   }
 
   /**
-   * Whether the partition had a committed offset before this jump. A new worker cannot know that,
-   * but the operator's history shows it.
+   * Whether the partition had a committed offset before a worker had to resume at another position
+   * (the {@code jump}). A new worker cannot tell a lost offset from one that never existed, so the
+   * operator's offset history decides.
    */
   private static boolean hadOffset(StageEvidence evidence, OffsetJump jump) {
     var known = evidence.window().offsets().known().get(partitionOf(jump));

@@ -53,9 +53,9 @@ record ProblemEnds(StageEvidence evidence) {
   }
 
   /**
-   * Whether the workers are able to process records. A worker is able to if it is a group member
-   * and is not failing. Either all active workers must be in that state, or the ones that are must
-   * own all partitions.
+   * Whether the stage's workers can process records. A worker can if it is a group member and is
+   * not failing. The result is true if this holds for all active workers, or for a set of workers
+   * that owns all partitions.
    */
   private boolean workersAreAtWork() {
     var all =

@@ -33,9 +33,13 @@ public record RolloutEvidence(
   public record Edit(String stage, String version, Instant rollingAt) {}
 
   /**
-   * Adjusts the {@code found} symptoms for the rollout. Invalid records are attributed to the
-   * suspected edit. A blocked partition raises no new alert just after a canary has passed its
-   * trial, and gets different advice if its worker is being replaced.
+   * Adjusts the {@code found} symptoms for the rollout:
+   *
+   * <ul>
+   *   <li>Invalid records are attributed to the recent spec edit that likely caused them.
+   *   <li>A blocked partition raises no new alert just after its worker has passed a canary trial.
+   *   <li>A blocked partition gets different advice if its worker is being replaced.
+   * </ul>
    */
   public Map<SymptomType, ObservedCondition> applyTo(
       Map<SymptomType, ObservedCondition> found,

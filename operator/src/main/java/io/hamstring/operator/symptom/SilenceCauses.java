@@ -155,7 +155,8 @@ final class SilenceCauses {
         .or(() -> problem(evidence, reports.stream(), kind -> true))
         .or(() -> changelogProblem(evidence))
         .or(() -> absentWorker(evidence))
-        // Fall back to all reports, because the fresh ones omit a worker that is failing its trial.
+        // Finally, search the unfiltered reports, because freshReports() can omit a worker that is
+        // failing its canary trial.
         .or(() -> problem(evidence, evidence.latest().reports(), kind -> true))
         .orElseGet(
             () ->
@@ -225,7 +226,7 @@ final class SilenceCauses {
       case TRIAL_FAILED -> quote + "; see the Stalled condition";
       case DEAD_LETTERS_REFUSED, DEAD_LETTERS_WITHOUT_BODY ->
           "%s cannot reprocess dead letters: %s; see status.replays".formatted(pod, detail);
-      // These details end with the worker's own remedy.
+      // The worker's message already ends with a remedy, so add none.
       case LOOKUP_TABLE -> quote;
       case NO_RECORD_SUCCEEDS -> quote + detailsIn(SymptomType.PROCESSOR_UNAVAILABLE);
       case DATABASE_AHEAD -> quote + detailsIn(SymptomType.DATA_LOSS);

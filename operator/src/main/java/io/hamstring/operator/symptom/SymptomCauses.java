@@ -46,9 +46,9 @@ public final class SymptomCauses {
   }
 
   /**
-   * Whether {@code other} is a consequence of {@code cause}. In that case, {@code other} cannot
-   * also be the reason for {@code cause}. For example, workers that are not ready because of their
-   * aborts do not explain those aborts.
+   * Whether {@code cause} is active and explains {@code other}. This prevents circular
+   * explanations. For example, if aborted transactions make workers unready, the unready workers
+   * are not reported as the cause of the aborts.
    */
   private static boolean isConsequenceOf(
       SymptomType cause, SymptomType other, Map<SymptomType, ObservedCondition> active) {

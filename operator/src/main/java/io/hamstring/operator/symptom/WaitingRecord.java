@@ -10,8 +10,9 @@ public record WaitingRecord(
     @JsonProperty(required = true) String topic, int partition, long offset) {
 
   /**
-   * The records that block these partitions. Records before the committed offset are omitted,
-   * because no commit would show that the stage has moved past them.
+   * The records that block these partitions. A record counts as passed once the committed offset
+   * moves beyond it. That test cannot work for a record that is already before the committed
+   * offset, so such records are omitted.
    */
   static List<WaitingRecord> in(Stream<PartitionReport> waiting) {
     return waiting

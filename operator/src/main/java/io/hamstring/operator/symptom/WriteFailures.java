@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A worker's current series of attempts that failed because Kafka did not respond. The series
- * matters because, between two recoveries, the worker looks healthy while it waits for its next
- * timeout. All data comes from one report, so a newly elected operator has it after its first poll.
+ * A worker's current series of failures in which Kafka did not respond. The worker's current state
+ * alone would hide the outage: after each recovery, it looks healthy until its next request times
+ * out. The whole series comes from one report, so a newly elected operator knows it after its first
+ * poll.
  *
  * @param detail the latest error
  * @param lasted the time since the first failure, by the worker's own clock
@@ -70,8 +71,9 @@ record WriteFailures(String pod, String detail, Duration lasted) {
   }
 
   /**
-   * Whether this cause means that Kafka did not answer. A lost producer counts only during an
-   * outage, because it can result from fencing as well as from an unanswered abort.
+   * Whether this cause means that Kafka did not answer. {@code PRODUCER_LOST} is ambiguous: an
+   * abort may have gone unanswered, or the producer may have been fenced. It therefore counts only
+   * during a known outage.
    */
   private static boolean lacksAnswer(FailureKind cause, boolean isOutage) {
     return NO_ANSWER.contains(cause) || isOutage && cause == FailureKind.PRODUCER_LOST;

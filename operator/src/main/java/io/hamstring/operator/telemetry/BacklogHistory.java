@@ -22,8 +22,9 @@ public final class BacklogHistory {
   private static final int MAX_SAMPLES = 100;
 
   /**
-   * Limits how far samples are thinned out. A sample is dropped only if the resulting gap is at
-   * most the age of the next sample divided by this value.
+   * Limits how far old samples are thinned out. Dropping a sample must leave a gap of at most a
+   * sixth of the next sample's age. For example, samples that are an hour old can be ten minutes
+   * apart.
    */
   private static final int RESOLUTION = 6;
 

@@ -62,8 +62,9 @@ final class ClusterChange {
   }
 
   /**
-   * The former offsets that the new cluster is missing. Empty partitions are ignored as long as any
-   * offset was carried over, because a mirror copies no offset for them.
+   * The offsets that the group had in the former cluster, and lacks in the new one. If the new
+   * cluster has any of the offsets, its empty partitions are not listed, because a mirror copies no
+   * offset for an empty partition.
    */
   List<Fall> lackingOf(KnownPositions former) {
     var lacking =

@@ -6,8 +6,11 @@ import java.util.List;
 /**
  * A consumer group's position at one poll, either in one partition or summed over all partitions.
  *
+ * @param reached the committed offset, capped at the log end unless a worker committed it in this
+ *     same topic
  * @param committed negative if the group has no offset
- * @param isOfWorker whether the offset has the metadata of a worker in this cluster
+ * @param isOfWorker whether the offset's metadata shows that a worker committed it in this Kafka
+ *     cluster
  */
 record GroupPosition(
     ReachedOffset reached, long committed, MaybeUnknownLong logEnd, boolean isOfWorker) {

@@ -135,12 +135,12 @@ public final class KafkaHistory {
 
     var toConfirm = new HashSet<>(newPlacesIn(shorter));
     var undecided = new HashSet<>(toConfirm);
-    // Lower offsets count only while no worker runs, because a worker may have resumed after an
-    // offset reset that no poll observed.
+    // A lower committed offset suggests data loss only while no worker runs. A running worker may
+    // have resumed from a deliberate offset reset that no poll observed.
     if (!poll.hasStartedWorker()) {
       undecided.addAll(newPlacesIn(fallen));
-      // Wait until the group has no members, because a group restored from a backup lists its
-      // former members until their sessions expire.
+      // Confirm the loss only once the group has no members. A group that was restored from a
+      // backup lists its former members until their sessions expire.
       if (poll.group().isKnown() && poll.group().members().isEmpty()) {
         toConfirm.addAll(newPlacesIn(fallen));
       }

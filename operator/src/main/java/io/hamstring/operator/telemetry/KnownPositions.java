@@ -74,7 +74,8 @@ record KnownPositions(Map<String, ReachedOffset> byPlace) {
    * Returns the positions after a poll. A partition keeps its former position if the poll has no
    * log end offset for it, for example while a restored broker starts.
    *
-   * @param undecided additional {@link #byPlace} keys that keep their former position
+   * @param undecided the {@link #byPlace} keys with a possible loss that is not confirmed yet. They
+   *     also keep their former position.
    */
   KnownPositions after(StageObservation poll, Set<String> undecided) {
     var found = positionsIn(poll);

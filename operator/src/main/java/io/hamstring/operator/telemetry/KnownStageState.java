@@ -6,8 +6,8 @@ import java.util.Set;
  * What is known about a running stage without asking Kafka.
  *
  * @param withOffsets the partitions in which the last poll has found offsets of its group
- * @param needsChangelog whether it is known to have a state store that cannot be rebuilt by a
- *     look-back
+ * @param needsChangelog whether the stage is known to have a state store that it cannot rebuild by
+ *     rereading earlier input records
  */
 public record KnownStageState(
     boolean hasHadWorkers, Set<Partition> withOffsets, boolean needsChangelog) {}

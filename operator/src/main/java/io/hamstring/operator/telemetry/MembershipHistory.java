@@ -303,8 +303,9 @@ record MembershipHistory(
   }
 
   /**
-   * Records a loss that a worker reports. During a trial, a later report of the same recovery can
-   * retract a loss that was already counted.
+   * Records a membership loss that a worker reports. A later poll can show that a canary removed
+   * the worker on purpose, to get a partition for its trial. The recorded loss is then removed
+   * again.
    */
   private MembershipHistory withRecovery(WorkerRecovery recovery) {
     if (!recovery.lostMembership()) {

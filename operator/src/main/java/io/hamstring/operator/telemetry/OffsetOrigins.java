@@ -34,8 +34,8 @@ public record OffsetOrigins(
   }
 
   /**
-   * Whether the stage has a state store that cannot be rebuilt by a look-back; empty if no offset
-   * was committed by a worker.
+   * Whether the stage has a state store that it cannot rebuild by rereading earlier input records;
+   * empty if no offset was committed by a worker.
    */
   Optional<Boolean> needsChangelog() {
     var ofWorkers = metadata.values().stream().filter(CommitMetadata::isOfWorker).toList();

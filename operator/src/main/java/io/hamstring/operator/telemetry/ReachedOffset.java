@@ -41,9 +41,9 @@ public record ReachedOffset(long offset, String topicId, String request, long re
   }
 
   /**
-   * Whether a replay request has run since {@code earlier}. A different request ID alone does not
-   * prove that, because offsets restored from a backup can contain an older request. A lower rewind
-   * number identifies that case.
+   * Whether a replay request has run since {@code earlier}. This requires a different request ID.
+   * Offsets that were restored from a backup can also have a different ID, that of an older
+   * request. They are recognized by their lower {@code rewind} number, and do not count.
    */
   boolean hasRequestAfter(ReachedOffset earlier) {
     var isEarlierRewind = rewind > 0 && rewind < earlier.rewind;

@@ -10,10 +10,10 @@ import java.util.Set;
  * @param offsetsId changes if the stage gets another cluster, group or input; null if unknown
  * @param offsets how long a group without members keeps its offsets, or null if unknown
  * @param inputs retention of the input topics that are known to delete old records
- * @param outputs retention of the output topics that are known to delete records by the timestamps
- *     that workers set
- * @param firstYoungOffsets in partitions with lag, the offset before which all records have reached
- *     the {@linkplain #warningAge warning age}
+ * @param outputs retention of the output topics in which records are known to expire based on the
+ *     timestamps that the workers set
+ * @param firstYoungOffsets for each partition with lag, the offset that separates the records that
+ *     are {@linkplain #warningAge close to expiring} from the younger ones
  * @param inputsFromStages input topics that other stages of the pipeline write
  */
 public record StageRetention(

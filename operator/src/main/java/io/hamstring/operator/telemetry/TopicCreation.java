@@ -7,14 +7,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks when the operator last created topics for a stage. A worker keeps reporting a missing
- * topic during its backoff, so that report counts only after the worker has retried.
+ * Tracks when the operator last created topics for a stage. A worker keeps reporting a topic as
+ * missing until its next retry, even if the topic exists by now. Such outdated reports are ignored.
  *
  * @param at the time of the poll that created a topic, or null if none did
- * @param outdatedAttempts per worker process, the recovery attempt that may predate the topic, or
- *     {@link #NO_ATTEMPT} once the process has retried or recovered. The number comes from the
- *     first report after the poll that created the topic. That poll's own report is too early,
- *     because the worker can fail once more before the topic exists.
+ * @param outdatedAttempts per worker process, the number of the recovery attempt whose report is
+ *     outdated; {@link #NO_ATTEMPT} once the process has retried or recovered. The number is read
+ *     from the first report after the poll that created the topic, because the worker can fail once
+ *     more during that poll.
  */
 public record TopicCreation(Instant at, Map<String, Integer> outdatedAttempts) {
 

@@ -17,12 +17,16 @@ public record WorkerStateMemory(
     long totalBytes, long limit, Optional<StateUsage> usage, OptionalLong containerLimit) {
 
   /**
-   * The fraction of the state memory that would be in use with the suggested memory limit, at most.
-   * It is below the warning threshold.
+   * The suggested memory limit is chosen so that at most this fraction of the state memory is in
+   * use. The fraction is below the warning threshold.
    */
   private static final double TARGET_RATIO = 0.7;
 
-  /** The ratio of container memory to state memory with default settings. */
+  /**
+   * Estimates the container's memory from its state memory, if the container has no limit. By
+   * default, the heap is 66% of the container's memory and the state gets 25% of the heap, so the
+   * ratio is a little over 6.
+   */
   private static final double CONTAINER_PER_STATE_BYTE = 6.5;
 
   /** Reads a worker's state memory; empty if the worker has not reported, or has no state store. */

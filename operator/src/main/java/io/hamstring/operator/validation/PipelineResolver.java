@@ -103,8 +103,9 @@ public final class PipelineResolver {
   }
 
   /**
-   * Resolves the pipeline's Secrets, or only those of the operator if that fails. Supervision does
-   * not require the Secrets that only the workers read.
+   * Resolves all of the pipeline's Secrets. If that fails, it resolves only the pipeline-wide
+   * Secrets and skips those of the stages. The operator can supervise the pipeline without the
+   * Secrets that only workers read.
    */
   private Optional<Pipeline> withAvailableSecrets(PipelineKey key, Pipeline pipeline) {
     return withSecrets(key, pipeline)

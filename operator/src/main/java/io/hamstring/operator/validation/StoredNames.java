@@ -57,7 +57,10 @@ public final class StoredNames {
     return index.candidatesFor(names).stream().flatMap(key -> stored.apply(key).stream()).toList();
   }
 
-  /** Adds names that do not appear in any stored spec. */
+  /**
+   * Indexes further exclusive names of a pipeline that its stored specs may lack, such as those
+   * that workers of an earlier spec still use.
+   */
   void add(PipelineKey pipeline, Collection<String> names) {
     index.add(pipeline, names);
   }

@@ -47,8 +47,9 @@ import org.apache.kafka.common.TopicPartition;
  * <p>It reads the offsets with and without {@code requireStable}, because the admin client leaves
  * out a partition with a pending offset, as if it had none.
  *
- * <p>It discards responses from stale brokers. A stale broker cannot complete a write, but a write
- * based on its response could succeed at the current coordinator.
+ * <p>It discards responses from stale brokers, which are cut off from the controller but keep
+ * responding. Otherwise, the operator could act on outdated data: a stale broker cannot complete a
+ * write, but the current coordinator would accept it.
  */
 public final class KafkaStageGroup implements StageGroup {
 
@@ -305,9 +306,9 @@ public final class KafkaStageGroup implements StageGroup {
   }
 
   /**
-   * Waits for the response, and returns whether it must be checked for a stale broker. That applies
-   * to every successful response. It also applies to a missing-topic error, because the topic may
-   * be newer than a stale broker's metadata.
+   * Waits for the response, and returns whether it would be misleading if it came from a broker
+   * with outdated metadata. That is true of every successful response. It is also true of a
+   * missing-topic error, because such a broker may not know a new topic.
    */
   private static boolean mayBeStale(Future<?> response) {
     try {

@@ -85,7 +85,8 @@ record FallbackFinder(KubernetesClient client, SecretWatcher watcher) {
 
   /**
    * The result of a request, or {@code otherwise} after HTTP 403 or 404. The operator may lack the
-   * permission to read Secrets, and the local run has no ReplicaSets.
+   * permission to read Secrets, and the API server of {@code hamstring run} does not support
+   * ReplicaSets.
    */
   private static <T> T unlessRefused(Supplier<T> request, T otherwise) {
     try {

@@ -23,8 +23,9 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /**
- * The stored form of a {@link RolloutHistory}. A tolerance is the number {@code recordsPerFailure},
- * which is absent if it is unknown. A pending or inconclusive verdict is stored as {@code OPEN}.
+ * Converts a {@link RolloutHistory} to and from JSON. A {@code Tolerance} is stored as the number
+ * {@code recordsPerFailure}, and is omitted if it is unknown. The verdicts {@code PENDING} and
+ * {@code INCONCLUSIVE} are both stored as {@code OPEN}.
  */
 public final class HistoryJson {
 

@@ -211,8 +211,8 @@ public final class PipelinePlanner {
     }
     long ready = live.readyPodsOf(plan.version());
     if (plan.rollout() == StagePhase.ROLLING_OUT && ready < plan.replicas().count()) {
-      // The canary of a failed spec does not count as starting, because in an idle stage it never
-      // becomes ready.
+      // A starting canary keeps its rollout slot. Exclude the canary of a failed spec: in an idle
+      // stage it never becomes ready, so it would never free the slot.
       var isStarting =
           live.hasStartingCanary(plan.version()) && plan.forWorkers().failed().isEmpty();
       slots.occupy(key, ready, isStarting, now);

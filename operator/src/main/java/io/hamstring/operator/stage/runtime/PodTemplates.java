@@ -17,8 +17,8 @@ import java.util.Optional;
  * Separates the parts of a pod template that define a stage's version from temporary additions.
  * Each method returns a copy.
  *
- * <p>A replay's dead letters are not part of the version, because a replay must neither prove a
- * version nor start a trial.
+ * <p>For example, a replay adds the range of dead letters to reprocess. That range is not part of
+ * the version, because a replay must neither prove a version nor start a trial.
  */
 final class PodTemplates {
 
@@ -52,8 +52,9 @@ final class PodTemplates {
   }
 
   /**
-   * Adds the last restart request, the revision of the Secrets and the version hash. The restart
-   * request stays when a user removes its annotation, because that must not restart the pods again.
+   * Annotates the template with the last restart request, the {@link SecretsStamp} revision and the
+   * version hash. The restart request is kept after a user removes the pipeline's restart
+   * annotation, because dropping it would restart the pods again.
    */
   private static PodTemplateSpec withVersion(
       PodTemplateSpec desired, Optional<String> lastRestart, int revision) {

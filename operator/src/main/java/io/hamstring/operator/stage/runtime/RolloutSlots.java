@@ -21,8 +21,9 @@ public final class RolloutSlots {
   private static final int MIN_SLOTS = 2;
 
   /**
-   * The number of waves in which an upgrade of all stages should finish. More stages get more
-   * slots, because they run on more nodes.
+   * The number of slots is the number of stages divided by this value, so that an upgrade of all
+   * stages takes about this many rounds. More stages can roll out at once in a larger installation,
+   * because they run on more nodes.
    */
   private static final int MAX_ROUNDS = 10;
 
@@ -63,10 +64,11 @@ public final class RolloutSlots {
   }
 
   /**
-   * Records a rollout in progress, including one that did not have to wait for a slot. The rollout
-   * keeps its slot while it makes progress, which means that more pods become ready or a canary is
-   * starting. A slow canary start suggests busy nodes, where more rollouts would do the most harm.
-   * The rest of the trial does not count as progress, so a long trial frees the slot.
+   * Records a running rollout, even one that did not have to wait for a slot.
+   *
+   * <p>The rollout keeps its slot while more pods become ready, or while its canary is starting. A
+   * slow canary start suggests busy nodes, where more rollouts would do the most harm. A canary
+   * that has started no longer renews the slot, so a long trial frees it.
    */
   public synchronized void occupy(StageKey stage, long readyPods, boolean isStarting, Instant now) {
     var old = slots.get(stage.pipeline(), stage);
