@@ -15,7 +15,7 @@ public final class RiskService {
   private RiskService() {}
 
   public static void main(String[] arguments) throws IOException {
-    // Otherwise each response takes 40 ms.
+    // Disable Nagle's algorithm, which would delay each response by 40 ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     start(PORT);
   }

@@ -29,8 +29,8 @@ final class NewestSdk {
   }
 
   private static boolean stageHasAnOlderSdk() throws ReflectiveOperationException {
-    // The compiler inlines the constant from the worker's SDK, whereas reflection reads it from the
-    // first SDK on the class path.
+    // The two lines read different SDKs. The compiler inlines the constant of the worker's SDK,
+    // whereas reflection reads the field of the first SDK on the class path.
     var ours = Version.parse(VersionInfo.SDK_VERSION);
     var first = Version.parse((String) VersionInfo.class.getField("SDK_VERSION").get(null));
     return first.compareTo(ours) < 0;

@@ -20,7 +20,7 @@ public final class PodCredentialsHandler extends IAMClientCallbackHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(PodCredentialsHandler.class);
 
-  @SuppressWarnings("unchecked") // PodKeys has this type in any class loader.
+  @SuppressWarnings("unchecked") // Supplier is a JDK type, so it works across class loaders.
   private static final Supplier<List<String>> KEYS =
       (Supplier<List<String>>) NewestSdk.newInstance(PodKeys.class);
 
@@ -49,6 +49,6 @@ public final class PodCredentialsHandler extends IAMClientCallbackHandler {
 
   @Override
   public void close() {
-    // Other clients still use the credentials.
+    // Keep the shared credentials, because other Kafka clients still use them.
   }
 }

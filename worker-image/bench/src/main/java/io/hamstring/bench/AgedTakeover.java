@@ -60,8 +60,9 @@ final class AgedTakeover {
     }
     age(markers);
     for (int round = 0; round < rounds; round++) {
-      // Measure this build's first takeover in round 0, and again after each run of the baseline. A
-      // baseline without state snapshots removes the snapshot position from the offset metadata.
+      // A takeover counts as this build's first in round 0, and after each run of the baseline
+      // build. That is because a baseline without state snapshots erases the latest snapshot's
+      // changelog position from the offset metadata.
       if (round == 0 || baseline.isPresent()) {
         print("old changelog, first takeover of this build", ours);
       }
@@ -92,8 +93,8 @@ final class AgedTakeover {
   }
 
   /**
-   * Prints the duration of one takeover. Only one key per partition receives a record, so the other
-   * keys are rewritten to the changelog only by a state snapshot.
+   * Prints the duration of one takeover. It updates only one key per partition. The other keys are
+   * written to the changelog again only if the worker takes a snapshot of its whole state.
    */
   private void print(String situation, Candidate candidate) throws IOException {
     System.out.printf(Locale.ROOT, "%s: %.2f s%n", situation, takeOver(candidate, PARTITIONS));

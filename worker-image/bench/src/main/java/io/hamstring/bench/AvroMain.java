@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures the ratio {@code avro/json}. PostgreSQL has its default settings, with fsync. */
+/**
+ * Measures {@code avro/json}: the throughput of a {@code sql} stage with Avro input, divided by its
+ * throughput with JSON input. PostgreSQL has its default settings, with fsync.
+ */
 @Command(
     name = "avro",
     description =

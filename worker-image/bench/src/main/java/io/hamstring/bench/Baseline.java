@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares a workload's first candidate with the same candidate of another build. */
+/**
+ * Adds another build of Hamstring, the baseline, to the implementations (candidates) that a
+ * workload compares. The baseline runs its own version of the workload's first candidate.
+ */
 final class Baseline implements AutoCloseable {
 
   private final OtherBuild build;
@@ -23,8 +26,8 @@ final class Baseline implements AutoCloseable {
   }
 
   /**
-   * Returns the candidates with the other build's version of the first candidate added. If that
-   * candidate normally runs in this JVM, each version gets a separate JVM.
+   * Returns {@code candidates} plus the baseline's version of the first candidate. If the first
+   * candidate normally runs in this JVM, each of its two versions runs in a separate JVM instead.
    */
   List<Candidate> addTo(List<Candidate> candidates, Workload workload, ClientSettings clients)
       throws IOException {

@@ -99,8 +99,9 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
   }
 
   /**
-   * The latency candidates, with both commit intervals. One thread is enough at this rate, and
-   * Streams would commit more often with more threads.
+   * The candidates of the latency workload, with commit intervals of 100 ms and 10 ms. By default,
+   * Kafka Streams runs with one thread. That is enough for this workload's input rate, and more
+   * threads would commit more often.
    */
   private static Candidates withBothIntervals(ClientSettings clients) {
     var oneThread = StreamsCandidate.PREFIX + 1;
@@ -129,8 +130,8 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
   }
 
   /**
-   * Returns a copy in which the {@code serial100} loops also run by default. These minimal
-   * transactional loops show the upper limit of throughput.
+   * Returns a copy in which the minimal transactional loops ({@code PlainLoop.serial100}) also run
+   * by default. They show the upper limit of throughput.
    */
   private Candidates withBareLoops() {
     Predicate<Candidate> runs =
@@ -165,8 +166,9 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
   }
 
   /**
-   * A parallel-consumer candidate. It benefits from more threads than concurrent calls, because
-   * each thread also blocks until its output is written.
+   * A candidate that uses Confluent's parallel-consumer. Each of its threads calls the service and
+   * then blocks until the output is written. It is therefore faster with more threads than the
+   * service accepts concurrent calls.
    */
   private static Candidate parallelConsumer(
       String name, int threads, SlowService service, ClientSettings clients) {

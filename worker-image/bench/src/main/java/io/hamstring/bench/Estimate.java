@@ -25,8 +25,9 @@ record Estimate(double median, double low, double high) {
   }
 
   /**
-   * The rank of the interval's bounds among the sorted rounds; 0 if there is no interval. Each
-   * round is below the true median with probability 1/2, so the number of such rounds is binomial.
+   * Returns k such that the k-th lowest and k-th highest of {@code count} results bound the
+   * confidence interval; 0 if there is no interval. Each result is below the true median with
+   * probability 1/2, so the number of results below it has a binomial distribution.
    */
   private static int rankOfBounds(int count) {
     int rank = 0;

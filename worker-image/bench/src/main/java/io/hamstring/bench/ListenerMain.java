@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures the ratio {@code sink/listener}. PostgreSQL has its default settings, with fsync. */
+/**
+ * Measures {@code sink/listener}: the throughput of Hamstring's JDBC sink, divided by that of
+ * Spring's listener container. PostgreSQL has its default settings, with fsync.
+ */
 @Command(
     name = "listener",
     description =

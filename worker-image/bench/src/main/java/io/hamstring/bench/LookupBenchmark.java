@@ -30,7 +30,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * The parts of the {@code lookup} workload. Each prints its runs and its results.
+ * The measurements of the {@code lookup} workload: throughput, load time, latency and missed rows.
+ * Each measurement prints its runs and its results.
  *
  * @param rows the size of the table
  */

@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
 final class LookupMain implements Callable<Integer> {
 
   /**
-   * The limit for {@code --rows}. The {@code LOAD} part uses ten times as many rows, which must fit
-   * into a quarter of the heap that {@code run.sh} sets.
+   * The limit for {@code --rows}. The {@code LOAD} measurement uses ten times as many rows, which
+   * must fit into a quarter of the heap that {@code run.sh} sets.
    */
   private static final int MAX_ROWS = 100_000;
 

@@ -38,8 +38,8 @@ final class NewWorkerMain implements Callable<Integer> {
   private static final int BACKLOG = 2_000_000;
 
   /**
-   * The maximum number of events in the {@code TRAFFIC} part. The state store of a default pod can
-   * hold the IDs of this many events.
+   * The maximum number of events in the {@code TRAFFIC} measurement. The state store of a default
+   * pod can hold the IDs of this many events.
    */
   private static final int MAX_EVENTS = 300_000;
 

@@ -19,8 +19,9 @@ import java.util.function.Function;
 record PeerChoice<R>(RoundRunner<R> runner, Function<List<List<R>>, List<Ratio>> ratiosOf) {
 
   /**
-   * Returns Hamstring's candidates and the best peers. A peer is among the best if it is the {@link
-   * Ratio#reference} of a ratio. If that is true of no peer, all entries are returned.
+   * Returns Hamstring's candidates and the best configurations of the peers. A configuration is
+   * among the best if a ratio uses it as its divisor ({@link Ratio#reference}). Returns all entries
+   * if no ratio has a peer as its divisor.
    */
   List<Entry<R>> choose(List<Entry<R>> entries, Schedule schedule) throws IOException {
     if (schedule.choiceRounds() == 0 || entries.stream().noneMatch(PeerChoice::isPeer)) {

@@ -35,7 +35,10 @@ record Rounds<R>(List<List<R>> rounds, Function<R, String> candidateOf) {
             .mapToDouble(round -> value(round, candidate, value) / value(round, other, value)));
   }
 
-  /** Of the candidates whose names begin with {@code prefix}, the one with the highest median. */
+  /**
+   * The candidate with the highest median {@code score}, among those whose names begin with {@code
+   * prefix}.
+   */
   Optional<String> best(String prefix, ToDoubleFunction<R> score) {
     return candidates().stream()
         .filter(name -> name.startsWith(prefix))

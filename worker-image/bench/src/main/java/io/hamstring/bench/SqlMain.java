@@ -18,7 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures the ratio {@code sql/plain}. PostgreSQL has its default settings, with fsync. */
+/**
+ * Measures {@code sql/plain}: the throughput of Hamstring's JDBC sink, divided by that of a plain
+ * Kafka consumer. PostgreSQL has its default settings, with fsync.
+ */
 @Command(
     name = "sql",
     description =
@@ -34,8 +37,8 @@ final class SqlMain implements Callable<Integer> {
   private static final int MIN_RECORDS = 10_000;
 
   /**
-   * The JDBC URL options to compare. The first three prepare the statement for each batch, only
-   * once, and never. The last one makes the driver rewrite batches as multi-row inserts.
+   * The JDBC URL options to compare. In list order, they make the driver prepare the statement for
+   * each batch, prepare it only once, never prepare it, and rewrite batches as multi-row inserts.
    */
   private static final List<String> URL_OPTIONS =
       List.of(
@@ -56,8 +59,8 @@ final class SqlMain implements Callable<Integer> {
   @Spec private CommandSpec command;
 
   /**
-   * The speeds measured in one round. The sink's batches are not always full, because they have a
-   * timeout, so the plain consumer runs with two batch sizes.
+   * The speeds measured in one round. Hamstring's JDBC sink has a batch timeout, so its batches are
+   * not always full. The plain consumer is therefore measured with two batch sizes.
    *
    * @param equal the plain consumer's speed with the mean batch size of the sink's latest run
    * @param full the plain consumer's speed with full batches

@@ -80,8 +80,8 @@ final class DeprecatedDrillOptions {
   }
 
   /**
-   * Lets an enum option accept {@code both}, or {@code all} in the case of the fault option, to
-   * select several values.
+   * Lets an enum option accept a word that selects several values: {@code all} for the fault
+   * option, and {@code both} for the other options.
    */
   static final class EveryValue implements IParameterPreprocessor {
 

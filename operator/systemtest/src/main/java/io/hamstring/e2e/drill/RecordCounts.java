@@ -5,11 +5,12 @@ import java.util.Locale;
 
 /**
  * Statistics on the numbered records that were sent to one pipeline. A record is waiting until it
- * has an output or a dead letter, so a small {@code waitSeconds} proves that no older record is
- * missing. Components that hold a record ID are -1 if there is no such record.
+ * has an output or a dead letter. So every record that was sent more than {@code waitSeconds} ago
+ * has a result. {@code firstWaiting}, {@code firstRepeated} and {@code lastRepeated} are record
+ * IDs, or -1 if there is no such record.
  *
- * @param slowestMillis the longest time from sending a record to its output since the previous
- *     counts; its resolution is the interval between two records
+ * @param slowestMillis the longest time from sending a record to its output, among the outputs
+ *     since the previous statistics. The resolution is the interval between two records.
  * @param waitSeconds how long the oldest waiting record has waited
  * @param secondWaitSeconds how long the second-oldest waiting record has waited; useful if the
  *     pipeline has skipped a record, which then waits forever

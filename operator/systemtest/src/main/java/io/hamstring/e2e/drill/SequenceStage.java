@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * A test stage that detects wrong state in a chain of stages. It counts the records from each
- * partition of the chain's first input topic, and rejects a record unless the count equals the
- * record's offset in that topic. With {@code role: first}, the stage prepends that partition and
- * offset to the value, for the downstream stages. With {@code role: broken}, it rejects every
+ * A test stage that detects wrong state in a chain of stages. The stage with {@code role: first}
+ * prepends each record's source partition and offset to its value. Every stage counts the records
+ * per source partition. If the state is correct, the count equals the next record's source offset;
+ * otherwise the stage rejects the record. With {@code role: broken}, the stage rejects every
  * record.
  */
 public final class SequenceStage implements StatefulRecordProcessor {

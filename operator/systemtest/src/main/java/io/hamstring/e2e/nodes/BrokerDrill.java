@@ -21,7 +21,10 @@ final class BrokerDrill {
    */
   private static final int SECONDS_PER_FAULT = 100;
 
-  /** The conditions of {@code spec.alerts}. */
+  /**
+   * The status conditions configured by {@code spec.alerts}. A broker restart must raise none of
+   * them.
+   */
   private static final Set<String> ALERTS =
       Set.of(
           "RepeatedMembershipLoss",

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /** Runs a script for each fault when its time has come. Not thread-safe. */
 final class FaultRunner {
 
-  /** The script's exit code if the fault found no target. */
+  /** The script's exit code if it found nothing to inject the fault into. */
   private static final int MISSED = 3;
 
   private static final int SECONDS_BEFORE_NEXT_DRAW = 10;

@@ -39,8 +39,8 @@ final class NodesRun {
   private final SpanRecorder conditions = new SpanRecorder();
 
   /**
-   * Maps a record's send time to the number of seconds that it waited for its output. Contains only
-   * records that were at some point the oldest one without an output.
+   * How long records waited for their output, in seconds, by send time. A record is entered only
+   * while it is the oldest record without an output.
    */
   private final NavigableMap<Double, Double> waitsSinceSending = new TreeMap<>();
 
@@ -88,7 +88,7 @@ final class NodesRun {
   List<String> run(double seconds) throws IOException {
     disturb(seconds);
     double deadline = now() + MAX_RECOVERY_SECONDS;
-    // Keep sending, because a new version needs records for its trial.
+    // Keep sending, because a stage's new version needs records to pass its canary trial.
     while (!conditions.open().isEmpty() && now() < deadline && !hasFailed()) {
       sendDueRecords();
       step();

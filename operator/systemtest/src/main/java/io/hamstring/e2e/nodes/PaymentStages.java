@@ -8,8 +8,8 @@ import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulRecordProcessor;
 
 /**
- * The stages of the pipeline. A record's key is an account, and its value the number of a payment.
- * They run in the worker's image, and so use only the stage API.
+ * The stages of the test pipeline. They run in the worker's image, so they use only the stage API.
+ * A record's key is an account, and its value is a payment number.
  */
 public final class PaymentStages {
 

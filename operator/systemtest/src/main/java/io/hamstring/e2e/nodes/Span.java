@@ -1,9 +1,10 @@
 package io.hamstring.e2e.nodes;
 
 /**
- * A fault, a stall or a condition on the time line.
+ * A period in which a fault was injected, the output stalled, or a status condition was abnormal.
  *
- * @param from seconds since the start, like {@code to}
+ * @param from the beginning, in seconds since the start of the run
+ * @param to the end, in seconds since the start of the run
  */
 record Span(String name, double from, double to, String detail) {
 

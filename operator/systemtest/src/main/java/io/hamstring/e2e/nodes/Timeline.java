@@ -27,8 +27,8 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
     var messages = new HashMap<String, String>();
     for (var condition : conditions) {
       var usual = NORMALLY_TRUE.contains(condition.type) ? "True" : "False";
-      // Skip conditions that are Unknown, except for those in NORMALLY_TRUE. Many conditions become
-      // Unknown at once, and Healthy=Unknown stands for all of them.
+      // Many conditions become Unknown at once, and Healthy=Unknown represents them all. So show
+      // Unknown only for the conditions that are normally True, such as Healthy.
       var isShown = NORMALLY_TRUE.contains(condition.type) || !"Unknown".equals(condition.status);
       if (isShown && (!usual.equals(condition.status) || SUSPENDED.equals(condition.reason))) {
         messages.put(
@@ -51,9 +51,9 @@ record Timeline(List<Span> faults, List<Span> stalls, List<Span> conditions) {
   }
 
   /**
-   * Whether a status condition that fits one of the injected faults was active during the stall's
-   * first minute. Faults from the minute before the stall are considered too, because their effects
-   * can outlast them.
+   * Whether a status condition explained the stall within its first minute. The condition must show
+   * a suspension, or be a plausible effect of an injected fault. Faults from the minute before the
+   * stall count too, because their effects can outlast them.
    */
   private boolean isReported(Span stall) {
     var deadline = stall.from() + MAX_UNREPORTED_SECONDS;

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The process of one run of a container, read from {@code /proc} on its node. Reading fails once
- * the container has exited.
+ * A container's process, read from {@code /proc} on its node. Reading fails once the container has
+ * exited, even if it was restarted.
  */
 public record ContainerProcess(ProcessHandle handle) {
 

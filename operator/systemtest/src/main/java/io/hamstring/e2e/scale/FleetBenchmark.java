@@ -27,8 +27,8 @@ final class FleetBenchmark {
   private static final int MAX_FENCING_MILLIS = 4_500;
 
   /**
-   * The time limit for an operator restart. It equals the time for which a new operator keeps a
-   * pipeline's previous conditions while it has not yet polled that pipeline.
+   * The time limit for an operator restart. A restarted operator keeps a pipeline's previous
+   * conditions for this long while it waits for its first poll of that pipeline.
    */
   private static final int MAX_RESTART_SECONDS = 300;
 
@@ -60,8 +60,8 @@ final class FleetBenchmark {
         pauses.getCount(),
         pauses.getSum() / 1000,
         pauses.getMax());
-    // Allow two threads per Kafka user, because each user needs two Kafka clients. An operator that
-    // started a thread per request would far exceed this limit.
+    // Allow a fixed 1,000 threads, plus two per Kafka user, because the operator needs two Kafka
+    // clients per user. An operator that started a thread per request would far exceed this limit.
     limits.check("started threads", operator.startedThreads(), 1_000 + 2 * clients());
     limits.check(
         "heap after a collection, MiB", operator.liveHeapMebibytes(), 64 + options.pipelines);
@@ -110,8 +110,8 @@ final class FleetBenchmark {
           seconds,
           steady.healthy(),
           cpu,
-          // With a shared admin client, do not subtract the cost of polling. Each poll then covers
-          // all pipelines, so its cost is not constant.
+          // Also print the CPU time without polling, unless the admin client is shared. A shared
+          // client polls all pipelines at once, so a poll has no constant cost to subtract.
           options.hasSharedAdmin ? "" : withoutPolls(cpu, polls, perPoll),
           operator.size());
     }

@@ -23,12 +23,12 @@ record OperatorProcess(ContainerProcess process) {
   private static final Pattern PAUSE = Pattern.compile("(?m) Pause .* ([0-9.]+)ms$");
 
   /**
-   * The figures at one moment.
+   * The operator's metrics at one moment.
    *
-   * @param cpuSeconds without the JIT compiler, whose work would make the first pipelines look
-   *     expensive
-   * @param ready the pipelines that are ready
-   * @param healthy those that have no problem
+   * @param cpuSeconds the CPU time without that of the JIT compiler, whose work would make the
+   *     first pipelines look expensive
+   * @param ready the number of ready pipelines
+   * @param healthy the number of pipelines without a problem
    */
   record Sample(double cpuSeconds, double polls, double pollSeconds, int ready, int healthy) {
 

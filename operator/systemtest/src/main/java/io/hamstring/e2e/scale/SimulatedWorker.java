@@ -19,7 +19,7 @@ import java.util.Map;
 /**
  * An idle worker without a process.
  *
- * @param address where it answers the operator
+ * @param address the address of the worker's HTTP endpoints, which the operator calls
  */
 record SimulatedWorker(Incarnation id, String group, String input, InetSocketAddress address) {
 

@@ -87,7 +87,7 @@ final class WorkerServers implements AutoCloseable {
     watched.clear();
   }
 
-  /** The workers that can be killed. */
+  /** The workers that have their own server. Only these can be killed. */
   List<SimulatedWorker> killable() {
     return List.copyOf(killable.keySet());
   }

@@ -30,8 +30,8 @@ record WorkerFaults(WatchedPod worker, Admin admin, String bootstrapServers) {
     var group = Incarnation.consumerGroup(before.namespace(), before.pipeline(), before.stage());
     switch (number % 12) {
       case 1, 5, 9 -> borrowPartitions(group, before.partitions().get(0).topic());
-      // Fence the producer only in one of twelve faults. A worker that is fenced three times in
-      // five minutes suspects that another worker uses its ID, and pauses.
+      // Fence the producer rarely, in only one of twelve faults. After being fenced three times in
+      // five minutes, a worker would suspect that another worker uses its ID, and pause.
       case 2 -> join(admin.fenceProducers(List.of(before.transactionalId())).all());
       default -> removeFromGroup(group, before.instanceId());
     }

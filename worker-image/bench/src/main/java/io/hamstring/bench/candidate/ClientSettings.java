@@ -32,8 +32,8 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
               + "|max\\.poll\\.records|enable\\.metrics\\.push");
 
   /**
-   * The settings captured by {@link Observer}. The consumer's are stored under {@code group.id},
-   * and the producer's under {@code transactional.id}.
+   * The client settings captured by {@link Observer}. The map has two keys: the literal {@code
+   * "group.id"} for the consumer, and {@code "transactional.id"} for the producer.
    */
   private static final Map<String, Map<String, String>> OBSERVED = new ConcurrentHashMap<>();
 

@@ -18,7 +18,10 @@ import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 
-/** Kafka Streams with {@code exactly_once_v2} and the client settings of the recovery core. */
+/**
+ * Kafka Streams with {@code exactly_once_v2} and the same Kafka client settings as Hamstring's
+ * library.
+ */
 public record StreamsCandidate(
     String name, int threads, Duration commitInterval, Step step, ClientSettings clients)
     implements Candidate {

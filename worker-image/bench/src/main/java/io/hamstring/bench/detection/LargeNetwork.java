@@ -13,10 +13,10 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Measures whether slow tunnels and slow DGA malware are detected among so many clients of one
- * partition that their state exceeds the stores' limits. Within ten minutes, each harmless client
- * queries one name that leaves an entry in a store: a random host name, a hash, or a domain that
- * does not exist.
+ * Measures whether slow DNS tunnels and slow malware with a domain generation algorithm (DGA) are
+ * still detected when the state stores are full. The stores are filled by many harmless clients in
+ * one partition. Within ten minutes, each harmless client queries one name that leaves an entry in
+ * a store: a random host name, a hash, or a domain that does not exist.
  */
 final class LargeNetwork {
 

@@ -69,7 +69,10 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
     return result;
   }
 
-  /** Writes all orders but the first, and returns the candidate's CPU use after the warm-up. */
+  /**
+   * Writes the orders at a constant rate, starting with the second, because the caller has sent the
+   * first. Returns the number of cores that the candidate used after the warm-up.
+   */
   private double write(
       KafkaProducer<byte[], byte[]> writer,
       String topic,

@@ -5,9 +5,11 @@ package io.hamstring.bench.measure;
  *
  * @param recordsPerSecond committed records per second
  * @param startSeconds time from the start to the first commit
- * @param bytesPerRecord allocated bytes, including the measurement; NaN for other processes
- * @param cpuMicros CPU time per record of the candidate, including the measurement
- * @param collectorMicros pauses of the garbage collector per record; NaN for other processes
+ * @param bytesPerRecord the bytes allocated per record, including those of the measuring code; NaN
+ *     if the candidate runs in another process
+ * @param cpuMicros the candidate's CPU time per record, including that of the measuring code
+ * @param collectorMicros pauses of the garbage collector per record; NaN if the candidate runs in
+ *     another process
  * @param brokerCpuMicros CPU time per record of the broker
  */
 public record Throughput(

@@ -44,7 +44,7 @@ public final class ThroughputMeasurement implements AutoCloseable {
    * Writes the backlog.
    *
    * @param maxRate a rate in records per second that no candidate reaches
-   * @param warmUp time from the first commit of a run to its window
+   * @param warmUp the time from a run's first commit until the measurement starts
    */
   public ThroughputMeasurement(
       BenchBroker broker,

@@ -23,7 +23,7 @@ public record NewWorkerRuns(BenchBroker kafka, Path folder) {
   /** A worker image that is measured. */
   public record Build(String name, WorkerImage image) {}
 
-  /** What a worker has used when it is {@code seconds} old. */
+  /** The CPU time that a worker has used in the first {@code seconds} after its start. */
   public record Cost(String build, double seconds, CpuByThread cpu) {}
 
   /**

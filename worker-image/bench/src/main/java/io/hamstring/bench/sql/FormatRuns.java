@@ -137,7 +137,10 @@ public final class FormatRuns implements AutoCloseable {
     return new FormatSettings.Registry(url, null, null, null, List.of());
   }
 
-  /** Starts a new worker in this group, and checks that its rows are those of every other run. */
+  /**
+   * Copies the input with a new worker in the consumer group {@code group}. Checks that the worker
+   * writes the same rows as in all other runs.
+   */
   public Run run(Format format, String group) throws IOException {
     var config =
         Map.<String, Object>of(

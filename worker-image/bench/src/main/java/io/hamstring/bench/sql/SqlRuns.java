@@ -68,7 +68,7 @@ public record SqlRuns(
         });
   }
 
-  /** The speed of the library. */
+  /** Copies the backlog with the {@code JdbcSink} of Hamstring's library, and returns the speed. */
   public Speed sink(String group) throws IOException {
     var inserts = new TimedInserts(records);
     var processor =

@@ -8,9 +8,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Inserts values in JDBC batches, for both candidates. It measures from the end of the first tenth
- * of the rows, so that joining the group does not count. One thread writes, and any thread can read
- * the result.
+ * Inserts values in JDBC batches, and measures the speed for each of the compared implementations.
+ * The first tenth of the rows is not measured, so that joining the consumer group does not count.
+ * One thread writes, and any thread can read the result.
  */
 final class TimedInserts implements JdbcBatchWriter {
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Measures deduplication with millions of keys. The builds take turns on one broker. */
 public final class LargeStateRuns {
 
-  /** The most keys that fit in the default state memory of the measured pod. */
+  /** The most keys that fit in the default state memory of a pod with {@link #POD_GIB} GiB. */
   public static final int MAX_KEYS = 3_700_000;
 
   private static final int POD_GIB = 4;
@@ -74,8 +74,9 @@ public final class LargeStateRuns {
   }
 
   /**
-   * Measures how long a worker takes to clear its state after a rewind. The state has one key,
-   * which shows the startup cost, then a tenth of the keys, then all keys.
+   * Measures how long a worker takes to clear its state after a rewind. Three state sizes are
+   * measured: one key, a tenth of the keys, and all keys. The run with one key shows the startup
+   * cost.
    */
   public void rewind() throws IOException {
     for (int size : List.of(1, keys / 10, keys)) {

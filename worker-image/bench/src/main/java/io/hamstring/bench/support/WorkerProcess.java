@@ -35,7 +35,8 @@ public final class WorkerProcess implements AutoCloseable {
   /**
    * Starts a worker.
    *
-   * @param folder for its configuration, state and log; its name is that of the pod
+   * @param folder the directory for the worker's configuration, state and log. The directory's name
+   *     is used as the pod name.
    * @param variables additional environment variables
    */
   public static WorkerProcess start(

@@ -5,8 +5,8 @@ import io.hamstring.bench.support.WorkerJvm;
 /**
  * The workers that are measured, and their settings.
  *
- * @param label the prefix for the names of their figures
- * @param batchTimeout how long the collector collects lines
+ * @param label the prefix for the names of the results measured with these settings
+ * @param batchTimeout how long the collector stage gathers log lines for one batch
  */
 record ChainSettings(String label, WorkerJvm jvm, Tuning tuning, String batchTimeout) {
 

@@ -26,7 +26,7 @@ final class TrainingDomains {
   private static final Set<String> CATEGORIES =
       Set.of("ac co com edu go gob gov ltd me mil ne net nhs or org plc sch".split(" "));
 
-  /** The top-level domains of the training names that the model leaves out. */
+  /** Names under these top-level domains are excluded from the training data. */
   private static final Set<String> LEFT_OUT = Set.of("ad", "arpa", "home", "router");
 
   private TrainingDomains() {}

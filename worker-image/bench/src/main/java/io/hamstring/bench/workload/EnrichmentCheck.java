@@ -14,7 +14,7 @@ public final class EnrichmentCheck implements OutputCheck {
   private final IntFunction<String> addedField;
   private final BitSet seen = new BitSet();
 
-  /** Expects the order's item count. */
+  /** Creates a check that expects the added field to be the order's {@code itemCount}. */
   public EnrichmentCheck(Input input) {
     this(input, id -> "\"itemCount\":" + Orders.ITEMS);
   }

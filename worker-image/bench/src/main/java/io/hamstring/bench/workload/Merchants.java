@@ -9,8 +9,9 @@ import java.io.UncheckedIOException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * A lookup table with the category of each merchant, and the steps that add it to an order. Any
- * {@code rows} consecutive orders have different merchants, in scattered order.
+ * A lookup table with the category of each merchant, and the steps that add the category to an
+ * order. The table has {@code rows} merchants. Consecutive orders cycle through all of them, in
+ * scattered order.
  */
 public record Merchants(String topic, int rows) {
 

@@ -1,8 +1,9 @@
 package io.hamstring.contract.offsets;
 
 /**
- * The origin of a committed offset, according to its metadata. Kafka's tools erase the metadata
- * when they reset an offset, and MirrorMaker copies it.
+ * What an offset's metadata says about where the offset was committed, and about the replay
+ * requests applied to it. Kafka's tools erase the metadata when they reset an offset, and
+ * MirrorMaker copies it.
  *
  * @param clusterId the ID of the cluster in which a worker committed the offset, or empty
  * @param topicId the ID of the topic for which a worker committed the offset, or empty

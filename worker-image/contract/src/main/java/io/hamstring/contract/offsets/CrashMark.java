@@ -7,10 +7,11 @@ import java.util.List;
  *
  * @param owner the process that owns the partition; empty after a clean handover
  * @param crashes the number of consecutive owners that exited near this offset without a handover
- * @param failedAttempts how many of those owners were processing only the next record
- * @param isAttempting whether the current owner is processing only that record
- * @param recordOffset the offset of that record, or -1
- * @param triedBy the program versions that have attempted that record
+ * @param failedAttempts how many of those owners exited while processing a single record in
+ *     isolation. That record, the partition's next, is suspected of causing the crashes.
+ * @param isAttempting whether the current owner is processing the suspected record in isolation
+ * @param recordOffset the offset of the suspected record, or -1
+ * @param triedBy the program versions that have attempted the suspected record
  */
 public record CrashMark(
     String owner,

@@ -21,8 +21,8 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   public static FoundState of(long offset, String metadata) {
     var fields = MetadataFields.parse(metadata);
     if (offset == 0 && fields.text(MetadataKey.STATE).equals(UNDECIDED)) {
-      // The previous owner found no offset and committed its start position, but did not restore
-      // the state.
+      // Treat this as no committed offset. The previous owner found none, and committed its start
+      // position without having restored the state.
       return new FoundState(-1, null, null, DecisionMark.in(fields, offset).orElse(null));
     }
     var ofOlderOperator =
@@ -40,10 +40,14 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   }
 
   /**
-   * Returns the changelog offset at which a restore starts, which is the start of the last full
-   * copy of the store. Returns 0 if the topic with the ID {@code changelogId} has no such copy, or
-   * if there is no {@link StateMark} to verify the copy with. Also returns 0 if the state is to be
-   * discarded, because every key must then be read in order to delete it.
+   * Returns the changelog offset at which a restore starts. This is where the last full copy of the
+   * store begins, or 0 in these cases:
+   *
+   * <ul>
+   *   <li>The changelog topic with the ID {@code changelogId} contains no full copy.
+   *   <li>There is no checksum ({@link StateMark}) to verify the copy with.
+   *   <li>The state is to be discarded. Every key must then be read in order to delete it.
+   * </ul>
    */
   public long restoreStartIn(String changelogId) {
     boolean isUsable =
@@ -55,12 +59,14 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
   }
 
   /**
-   * Appends this record's marks to {@code metadata}. A commit made before the state is restored
-   * thereby preserves them for the next owner.
+   * Appends the state checksum, the position of the full copy and the requested decision to {@code
+   * metadata}. This preserves them for the next owner if the worker commits before it has restored
+   * the state.
    *
-   * @param isInDoubt whether the partition is waiting for a user to keep or discard its state. A
-   *     placeholder then replaces a missing state mark. Without it, the offset could look as if an
-   *     older operator had moved it, which discards the state.
+   * @param isInDoubt whether the partition is waiting for a user to keep or discard its state. If
+   *     so, a placeholder is written for a missing checksum. Without the placeholder, the next
+   *     owner could conclude that an older operator release moved the offset, and discard the
+   *     state.
    */
   public String appendTo(String metadata, boolean isInDoubt) {
     var text = metadata;

@@ -97,7 +97,7 @@ final class MetadataFields {
     return Optional.ofNullable(values.remove(key.text()));
   }
 
-  /** A copy that contains only the keys that survive the change. */
+  /** A copy with only the keys that {@code change} preserves, as defined by {@link MetadataKey}. */
   MetadataFields after(OffsetChange change) {
     var surviving = new MetadataFields();
     values.forEach(

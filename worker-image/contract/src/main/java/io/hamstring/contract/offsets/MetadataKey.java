@@ -43,8 +43,9 @@ enum MetadataKey {
   CONSECUTIVE("consecutive", RETRY),
   LIMITED("limited", RETRY),
 
-  // This key and the next limit which records a look-back replays. A request that skips a record
-  // replaces them, so that no look-back reads the skipped record.
+  // This key and the next limit the look-back, in which a stage rebuilds its state by rereading
+  // records before the committed offset. A replay request that skips a record replaces both keys,
+  // so that the look-back omits the skipped record.
   LOOK_BACK_FROM("from", RETRY),
   REPLAY_LIMITS("replay", RETRY),
 
@@ -58,9 +59,9 @@ enum MetadataKey {
   REQUEST("request", COMMIT, RETRY, SKIP, MOVE, REWIND, RESUME),
   HISTORY("requests", COMMIT, RETRY, SKIP, MOVE, REWIND, RESUME),
   /**
-   * The number and target offset of the latest rewind. {@link OffsetChange#RESUME} drops this key.
-   * Otherwise, the stage would reset its offset row in the database if that row predates the
-   * rewind.
+   * The number and target offset of the latest rewind. {@link OffsetChange#RESUME} drops this key,
+   * so that the stage continues from the offset row in its database. With the key, the stage would
+   * reset a row that predates the rewind.
    */
   LATEST_REWIND("request-rewind", COMMIT, RETRY, SKIP, MOVE, REWIND),
   /**

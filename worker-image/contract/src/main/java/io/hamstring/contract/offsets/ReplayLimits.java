@@ -6,12 +6,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The records that a look-back must skip, because they never changed the state and may crash the
- * process. The limits are stored in the offset metadata, next to the {@code from} key that older
- * workers read.
+ * The records to omit from a look-back, in which a stage rebuilds its state by rereading records
+ * before the committed offset. These records never changed the state, and may crash the process.
+ * The limits are stored in the offset metadata, next to the {@code from} key that older workers
+ * read.
  *
  * @param floor records before this offset are not replayed
- * @param skipped the offsets of the most recent records that were given up, in ascending order
+ * @param skipped the offsets of the most recent records that were dead-lettered or skipped, in
+ *     ascending order
  */
 public record ReplayLimits(long floor, List<Long> skipped) {
 
@@ -23,8 +25,9 @@ public record ReplayLimits(long floor, List<Long> skipped) {
   private static final Pattern FORMAT = Pattern.compile("\\d{1,18}(?:,\\d{1,18}){0,64}");
 
   /**
-   * Parses the limits. If there are none, only the records after the last poison record are known
-   * to be safe to replay.
+   * Parses the limits. If the metadata contains none, the result excludes all records before the
+   * offset {@code afterLastPoisonRecord}, because only later records are known to be safe to
+   * replay.
    */
   public static ReplayLimits parse(String metadata, long afterLastPoisonRecord) {
     var found = MetadataFields.parse(metadata).match(MetadataKey.REPLAY_LIMITS, FORMAT);

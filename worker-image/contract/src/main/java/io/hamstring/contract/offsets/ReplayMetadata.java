@@ -126,11 +126,11 @@ public final class ReplayMetadata {
 
   /**
    * Returns the metadata to commit for the replay request {@code id}, which keeps or discards the
-   * partition's state without moving the offset. The request applies to state that does not match
-   * the offset, or that a canary wrote during its trial.
+   * partition's state without moving the offset. Such a request is for state that does not match
+   * the offset, or that a new version wrote during its canary trial.
    *
-   * <p>When a canary's state is discarded, its {@link StateMark} is removed too, because workers
-   * never discard state whose checksum matches that mark.
+   * <p>Workers never discard state that matches the stored checksum ({@link StateMark}). To discard
+   * the state of a canary trial, this method therefore removes the checksum too.
    */
   public static String decided(String metadata, String id, StateDecision decision, long offset) {
     var fields = parse(metadata);
@@ -188,13 +188,14 @@ public final class ReplayMetadata {
   /**
    * Returns the metadata to commit when the replay request {@code id} skips a record, by moving the
    * partition from {@code formerOffset} to {@code offset}. The state is kept, because the record
-   * did not change it. Later look-backs start after the record.
+   * did not change it. A stage that rebuilds its state by rereading earlier records (look-back)
+   * will start after the skipped record.
    */
   public static String skipped(String metadata, String id, long formerOffset, long offset) {
     var fields = parse(metadata).after(OffsetChange.SKIP);
     var decision = DecisionMark.in(fields, formerOffset);
-    // Remove the state keys and add them again after the look-back key, so that the keys have the
-    // same order as in a worker's commit.
+    // Remove the state keys and add them again after LOOK_BACK_FROM, so that the keys have the same
+    // order as in a worker's commit.
     fields.remove(MetadataKey.DECISION);
     var state = fields.remove(MetadataKey.STATE);
     var copy = fields.remove(MetadataKey.COPY);

@@ -3,7 +3,8 @@ package io.hamstring.contract.offsets;
 /**
  * The part of the offset metadata that enforces {@code onPoison.maxConsecutive}.
  *
- * @param count the number of consecutive records that were given up just before the offset
+ * @param count the number of consecutive records that were dead-lettered or skipped just before the
+ *     offset
  * @param limited the latest program version that reached the limit, as {@code <version>:<limit>}.
  *     Empty if none did, or once that version has processed a record successfully.
  */

@@ -13,12 +13,16 @@ import java.util.stream.Stream;
  * phrases of {@link ReportPhrase}, {@link SinkFailure} and {@link DatabaseFailure}. No other class
  * searches for these phrases.
  *
- * <p>A detail can quote a user's exception or record, so a phrase counts only if the stage's kind
- * of processor writes it. Every {@code detail} parameter accepts null.
+ * <p>A detail can quote a user's exception or record, which may contain a phrase by chance. A
+ * phrase therefore counts only if this stage's {@code processor} is of a kind that reports it.
+ * Every {@code detail} parameter accepts null.
  */
 public record ReportClassifier(ProcessorKind processor) {
 
-  /** What an unavailable processor is waiting for, if it is not ClickHouse or a SQL database. */
+  /**
+   * What an unavailable processor is waiting for. ClickHouse and SQL database outages have their
+   * own types, {@link SinkFailure} and {@link DatabaseFailure}.
+   */
   public enum Outage {
     /** The pipeline's settings do not match the sidecar's code. */
     SIDECAR_SETTING,
@@ -107,7 +111,7 @@ public record ReportClassifier(ProcessorKind processor) {
         : OffsetLoss.RECORDS_DELETED;
   }
 
-  /** Whether a recovery is blocked by a transaction whose marker may be missing. */
+  /** Whether a recovery is blocked by a transaction whose commit or abort marker may be missing. */
   public static boolean isMissingMarker(FailureKind cause, String detail) {
     boolean quotesProcessor =
         cause == FailureKind.PROCESSOR_UNAVAILABLE || cause == FailureKind.RECORD_REJECTED;

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
  * The rollout state that a stage's workers require. The operator stores it in a ConfigMap that each
  * pod mounts. A version is the hash of a pod template.
  *
- * @param accepted the proven version, or its {@link #outdated} form. A worker whose version differs
- *     from this value runs a canary trial when it starts. If the value is empty, no worker runs a
- *     trial.
+ * @param accepted the last known good (proven) version, with the {@link #outdated} suffix if its
+ *     Secrets have changed. A worker whose version differs from this value runs a canary trial when
+ *     it starts. If the value is empty, no worker runs a trial.
  */
 public record RolloutState(String accepted, Baseline baseline, TrialPolicy policy) {
 
@@ -51,8 +51,8 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   private static final Pattern RECORD_ID = Pattern.compile("(.+)@(-?[0-9]{1,18})");
 
   /**
-   * The failures and delays that the proven version also has. A canary trial does not hold them
-   * against the new version.
+   * The failures and delays of the last known good (proven) version. A new version does not fail
+   * its canary trial for having the same ones.
    *
    * @param blocked the records that block the proven workers, in {@link #recordId} format
    * @param tolerance how many records may fail on the new version
@@ -138,8 +138,9 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   }
 
   /**
-   * The {@code accepted} value for a proven version whose Secrets have changed. Running workers
-   * remain proven, but a starting worker reads the new values and therefore requires a trial.
+   * Returns the {@code accepted} value to store when the Secrets of the proven {@code version} have
+   * changed. A worker that starts afterwards reads the new Secrets, so it must pass a canary trial.
+   * Running workers need no trial.
    */
   public static String outdated(String version) {
     return version + OUTDATED;

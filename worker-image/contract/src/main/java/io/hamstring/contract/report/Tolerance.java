@@ -15,7 +15,7 @@ public sealed interface Tolerance {
   /** The proven version discards one in {@code recordsPerFailure} records. */
   record Measured(long recordsPerFailure) implements Tolerance {
 
-    /** Rejects values below 1, which would mean no tolerance. */
+    /** Rejects values below 1. Use {@link None} to tolerate no failures. */
     public Measured {
       if (recordsPerFailure < 1) {
         throw new IllegalArgumentException("not a failure rate: " + recordsPerFailure);
@@ -24,8 +24,9 @@ public sealed interface Tolerance {
   }
 
   /**
-   * A tolerance that assumes that 1% of the records are bad. It can apply if no other version is
-   * able to take over, so that a single bad record does not fail the trial and stop the stage.
+   * Assumes that 1% of the records are bad. This tolerance can apply when no other version is able
+   * to take over. A failed trial would then stop the stage, which a single bad record should not
+   * cause.
    */
   record Assumed() implements Tolerance {
 
@@ -35,7 +36,10 @@ public sealed interface Tolerance {
     }
   }
 
-  /** Only {@code onPoison} has changed, so the proven version fails on the same records. */
+  /**
+   * Tolerates the highest failure rate, because the new version differs only in {@code onPoison}.
+   * The proven version runs the same code, so it fails on the same records.
+   */
   record ProvenCode() implements Tolerance {
 
     @Override

@@ -8,9 +8,10 @@ import java.util.Set;
  * The parameters of a canary trial. Changing them does not create a new version of the stage.
  *
  * @param duration how long a version must run without failures after its first output
- * @param version the version to which the flags apply; empty without flags
- * @param excused per partition, the offset up to which that version's failures are {@linkplain
- *     Verdict#EXCUSED excused}
+ * @param version the version to which {@code flags} and {@code excused} apply; empty if there are
+ *     no flags
+ * @param excused an offset per partition. Failures up to this offset are {@linkplain
+ *     Verdict#EXCUSED excused}, because the last known good version also discarded records.
  */
 public record TrialPolicy(
     Duration duration, String version, Set<Flag> flags, Map<String, Long> excused) {
@@ -18,8 +19,8 @@ public record TrialPolicy(
   public static final Duration DEFAULT_DURATION = Duration.ofSeconds(10);
 
   /**
-   * The longest trial duration that can be configured. A retrial that tolerates no failures always
-   * lasts this long.
+   * The longest trial duration that can be configured. It is also the fixed duration of a trial
+   * that is repeated after a failure (a retrial) and tolerates no further failures.
    */
   public static final Duration MAX_DURATION = Duration.ofMinutes(5);
 
@@ -32,8 +33,8 @@ public record TrialPolicy(
    */
   public enum Flag {
     /**
-     * The version has failed on records or crashed, so its workers never become ready without being
-     * tested on records.
+     * The version has failed on records or crashed, so its workers must be tested on records before
+     * they become ready.
      */
     FAILED,
     /** No other version has working pods that could take over this version's partitions. */

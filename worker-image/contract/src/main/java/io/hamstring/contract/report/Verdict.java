@@ -20,7 +20,8 @@ public enum Verdict {
   /** The proven workers also failed, or one of them exited and may have discarded the record. */
   INCONCLUSIVE(false, false),
   /**
-   * The proven workers are gone or keep failing, so waiting for their verdict would block a fix.
+   * The proven workers are gone or keep failing. Waiting for them to process the record would block
+   * the rollout of a fix.
    */
   UNAVAILABLE(true, false);
 
@@ -33,8 +34,9 @@ public enum Verdict {
   }
 
   /**
-   * The failure tolerance of the retrial: {@code usual}, which is that of an ordinary trial, or
-   * else none.
+   * The failure tolerance of the repeated trial. After {@link #EXCUSED} and {@link #UNAVAILABLE},
+   * it is {@code usual}, the tolerance of an ordinary trial. After any other verdict, no failure is
+   * tolerated.
    */
   public Tolerance tolerance(Tolerance usual) {
     return keepsTolerance ? usual : new Tolerance.None();

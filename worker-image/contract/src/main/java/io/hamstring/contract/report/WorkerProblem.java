@@ -19,8 +19,9 @@ public record WorkerProblem(Kind kind, String detail, Instant since) {
      */
     TOO_FEW_IN_SYNC_REPLICAS,
     /**
-     * A record has exhausted its attempts during a possible outage: no other record has succeeded,
-     * or a service is slow or busy. The detail contains the remedy.
+     * A record has exhausted its attempts, but the cause may be an outage rather than the record.
+     * An outage is suspected if no other record has succeeded, or if a service is slow or busy. The
+     * detail contains the remedy.
      */
     NO_RECORD_SUCCEEDS,
     /**

@@ -11,8 +11,8 @@ public final class ConnectTimeouts {
   public static final long MAX_MILLIS = 3_000;
 
   /**
-   * The client configs that set these timeouts. The timeouts also cover the TLS and SASL
-   * handshakes, and are too short for a slow login.
+   * The client configs that set these timeouts. Do not use them for a client whose login may be
+   * slow, because the TLS and SASL handshakes must also finish within the timeouts.
    */
   public static final Map<String, Long> SETTINGS =
       Map.of(

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An ongoing alert in the state store, with the totals of all its findings.
+ * An ongoing alert in the state store, with the totals of all its findings. A finding is one report
+ * of suspicious queries from a detector.
  *
  * @param unwritten the latest finding, if no alert update has reported it yet
  * @param retention the quiet period: how long the alert stays ongoing without a new finding
@@ -42,9 +43,9 @@ record StoredAlert(
   /**
    * The totals across all findings of an alert.
    *
-   * @param distinct the number of distinct name hashes
-   * @param largest the highest name count of a single finding. It is a lower bound for the total,
-   *     needed because detectors of earlier releases send no hashes.
+   * @param distinct the number of distinct queried names, counted by the hashes in the findings
+   * @param largest the highest number of names in a single finding. Detectors of earlier releases
+   *     send no hashes, so this number serves as a lower bound for the total.
    * @param recent the most recent name hashes, kept so that each name is counted once
    * @param domains the domains of the alert's tunnel findings
    */

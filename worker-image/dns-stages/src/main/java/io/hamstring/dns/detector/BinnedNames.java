@@ -17,8 +17,8 @@ final class BinnedNames {
 
   /**
    * Reads a version 1 value, and returns one query for each counted name, in time order. Version 1
-   * stored the {@link String#hashCode()} of a name without its domain. Where that hash is
-   * available, it becomes the query's name and content hash.
+   * stored the {@link String#hashCode()} of a name without its domain. If that hash was stored for
+   * a name, the returned query uses it as both its name hash and its content hash.
    */
   static List<WeighedQuery> read(ValueReader in) {
     var bins = in.getList(reader -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
@@ -32,8 +32,8 @@ final class BinnedNames {
         int hash = i < hashes.size() ? hashes.get(i) : queries.size();
         var query =
             new WeighedQuery(i == 0 ? bin.first : bin.last, hash, hash, length, length, false);
-        // Mark as reported, because findings now use a different hash, and an alerter would count
-        // these names twice.
+        // Mark the query as reported, so that its hash is not sent to the alerter. Findings now use
+        // a different hash function, so the alerter would count the name twice.
         query.reported = true;
         queries.add(query);
       }

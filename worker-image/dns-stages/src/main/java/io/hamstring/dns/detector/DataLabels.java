@@ -160,8 +160,8 @@ final class DataLabels {
     if (joined.length() < MIN_JOINED) {
       return false;
     }
-    // Exclude ordinary host names such as db01.fra1.prod, which have few labels, with digits only
-    // at the end of a label.
+    // Ordinary host names such as db01.fra1.prod have few labels, with digits only at the end of a
+    // label. Ask the model only about names that differ from this pattern.
     boolean isUnlikeHost =
         shortLabels.size() >= MANY_SHORT_LABELS
             || shortLabels.stream().anyMatch(DataLabels::hasLetterAfterDigit)

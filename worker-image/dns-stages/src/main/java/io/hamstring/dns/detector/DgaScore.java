@@ -34,10 +34,10 @@ final class DgaScore {
    */
   private static final double[] SHARES = {0.05, 0.2, 0.5, 0.8, 0.95};
 
-  // How much stronger the evidence is if the names have the same length, as with many algorithms.
-  // The factor is 8 because about one in eight human-chosen names has a given length. Other
-  // algorithms use two or three lengths: one in three human-chosen names is within one character of
-  // a given length, which gives {@link #FACTOR_OF_SIMILAR_LENGTH}.
+  // Many algorithms generate names of one length. About one in eight human-chosen names has a given
+  // length, so a name of that length is 8 times stronger evidence. Other algorithms use two or
+  // three lengths. About one in three human-chosen names is within one character of a given length,
+  // which gives the second factor.
   private static final double FACTOR_OF_SAME_LENGTH = 8;
   private static final double FACTOR_OF_SIMILAR_LENGTH = 2.7;
 
@@ -51,8 +51,8 @@ final class DgaScore {
   /** The log-odds before any evidence. Few clients are infected. */
   private static final double PRIOR = -4;
 
-  // The number of failed lookups that is normal for a client without malware. The allowance grows
-  // by one for every {@link #NORMAL_PER_MISSING} existing sites that the client queries.
+  // A client without malware is expected to have up to NORMAL_MISSING failed lookups, plus one for
+  // every NORMAL_PER_MISSING existing sites that it queries.
   private static final double NORMAL_MISSING = 8;
   private static final double NORMAL_PER_MISSING = 2;
   private static final double LOG_ODDS_PER_SURPLUS = 0.5;
@@ -113,7 +113,7 @@ final class DgaScore {
   }
 
   private static double surplus(List<MissingDomain> missing, VisitedSites.Count visited) {
-    // This is also true if the client queried no existing site at all.
+    // An outage is also assumed if the client queried no existing site at all.
     boolean outage = visited.failed() * SITES_PER_FAILURE >= visited.sites();
     double count = 0;
     for (var domain : missing) {
@@ -149,8 +149,9 @@ final class DgaScore {
   private double evidence(int length, int tolerance, double factor) {
     double highest = 1;
     for (double share : SHARES) {
-      // The product cannot overflow or underflow, because it has at most 100 factors between 0.05
-      // and 160.
+      // The product cannot overflow or underflow. It has one factor per domain, so at most 100.
+      // Each factor is at least 1 - share >= 0.05, and below FACTOR_OF_SAME_LENGTH *
+      // exp(MAX_LOG_ODDS), which is about 160.
       double product = 1;
       for (int i = 0; i < ratios.length; i++) {
         double ratio = Math.abs(lengths[i] - length) <= tolerance ? factor * ratios[i] : 0;

@@ -57,8 +57,8 @@ final class DomainClients implements StateValue {
   }
 
   /**
-   * The eviction priority, which grows with the number of clients. Forgetting that many clients use
-   * a domain would cause false alerts.
+   * The priority for staying in a full store, which grows with the number of clients. Evicting a
+   * domain that many clients use would cause false alerts.
    */
   @Override
   public double priority() {

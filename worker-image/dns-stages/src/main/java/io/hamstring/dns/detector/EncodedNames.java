@@ -21,8 +21,9 @@ final class EncodedNames implements StateValue {
   static final int MAX_QUERIES = 1_000;
 
   /**
-   * The window in which polling queries are counted. A polling query is one whose answer can carry
-   * data. This window is longer than the normal five minutes, because an idle tunnel polls rarely.
+   * The window in which polling queries are counted. These are queries whose answer can carry data,
+   * so a tunnel can use them to fetch data. Other queries are counted over five minutes, but an
+   * idle tunnel polls too rarely for that.
    */
   private static final long POLL_WINDOW = TimeUnit.MINUTES.toMicros(30);
 
@@ -87,9 +88,9 @@ final class EncodedNames implements StateValue {
   }
 
   /**
-   * Counts a query, and returns the time window with the highest total weight among those that
-   * contain the query. Returns empty for a duplicate, which is a query whose content was already
-   * counted within five minutes. Duplicates are common because collectors repeat lines.
+   * Counts a query. Of all time windows that contain the query, returns the one with the highest
+   * total weight. Returns empty for a duplicate: a query that transports the same data as one
+   * counted within five minutes. Duplicates are common because collectors repeat log lines.
    */
   Optional<NameWindow> add(QueriedName name, QueryWeight weight, EvidenceLine line) {
     long time = line.time();
@@ -99,8 +100,8 @@ final class EncodedNames implements StateValue {
     boolean isKnownName = false;
     for (var known :
         queries.subList(countBefore(time - POLL_WINDOW), countBefore(time + POLL_WINDOW))) {
-      // Also match by name, because a query and its response can be separate lines, of which only
-      // one has the record type.
+      // A query and its response can be separate log lines, of which only one has the DNS record
+      // type. To count them once, a line that is not a polling query also matches by name alone.
       boolean isSame =
           known.content == content
               || known.content == contentOfVersion1
@@ -153,8 +154,8 @@ final class EncodedNames implements StateValue {
 
   private void insert(WeighedQuery query) {
     if (queries.size() == MAX_QUERIES) {
-      // Drop a query to make room. Do not increment lateQueries in this case: when the collector
-      // repeats the line of a dropped query, that query looks new and late.
+      // Drop a query to make room. Late queries are not counted while the list is full, because the
+      // collector can repeat the line of a dropped query, which would then look new and late.
       boolean isInOlderHalf = countBefore(query.time) < MAX_QUERIES / 2;
       queries.remove(isInOlderHalf ? MAX_QUERIES - 1 : 0);
     } else if (clock.isLate(query.time)) {
