@@ -148,7 +148,7 @@ public final class TunnelBehaviors {
     return random -> format.formatted(counter.getAndIncrement());
   }
 
-  /** A counter in three letters: aaa, baa, caa. */
+  /** Generates names whose first label is a three-letter counter: aaa, baa, caa and so on. */
   private Function<Random, String> letters() {
     var counter = new AtomicInteger();
     return random -> {

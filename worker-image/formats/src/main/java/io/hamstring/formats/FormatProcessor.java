@@ -52,9 +52,10 @@ public class FormatProcessor<S> implements StageProcessor<S> {
   private volatile OutputEncoder encoder;
 
   /**
-   * The maximum number of records to decode per call, by partition. A partition gets a limit when
-   * the stage processes only part of a batch, as a sidecar with one hot key does. Without the
-   * limit, the remaining records would be decoded again for each call.
+   * The maximum number of records to decode per call of the stage, by partition. A limit is set
+   * when the stage processes only the first records of a batch. For example, a sidecar does that if
+   * many records have the same key. Without the limit, the remaining records would be decoded again
+   * for each call.
    */
   private final Map<Partition, Integer> limits = new ConcurrentHashMap<>();
 
@@ -93,8 +94,9 @@ public class FormatProcessor<S> implements StageProcessor<S> {
       try {
         int largeBytes = decodeSmallRecords(batch, records);
         if (records.isEmpty()) {
-          // The first record is large. Wait for a permit and only then decode it again, so that its
-          // JSON uses no memory during the wait.
+          // The first record is large, and its decoded JSON was discarded so that it uses no memory
+          // while this thread waits. Wait for a permit to process a large record, then decode the
+          // record again.
           turn = large.toProcess(largeBytes);
           records.add(decoder.decode(batch.records().get(0)));
         }
@@ -148,8 +150,9 @@ public class FormatProcessor<S> implements StageProcessor<S> {
           partial.failure(),
           partial.failedRecords());
     } catch (MismatchException mismatch) {
-      // Fail all records of this call, because the stage's state before the invalid output is
-      // unknown. The worker then isolates the record that caused it.
+      // An output does not match its schema. Fail all records of this call, because the stage
+      // returns only its final state, not the state before that output. The worker then isolates
+      // the record that caused the mismatch.
       return new PartialResult<>(
           new Result.Builder().build(state), 0, mismatch, Math.max(1, partial.records()));
     }

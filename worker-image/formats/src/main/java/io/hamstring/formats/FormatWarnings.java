@@ -9,7 +9,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the first warning of each kind for the status, and logs it. Thread-safe. */
+/**
+ * Logs the first schema warning of each kind, and keeps it for the worker's status. Thread-safe.
+ */
 final class FormatWarnings {
 
   private static final Logger LOG = LoggerFactory.getLogger(FormatWarnings.class);

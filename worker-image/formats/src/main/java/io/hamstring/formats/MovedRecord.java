@@ -6,9 +6,10 @@ import io.hamstring.stage.InputRecord;
 public interface MovedRecord extends InputRecord {
 
   /**
-   * The topic whose subjects are used to look up the record's schemas. This is {@link
-   * #firstTopic()}, or any input topic if the first topic is unknown. Any input will do, because
-   * the subject only selects the registry context.
+   * The topic name from which the subjects for the record's schema lookups are derived. This is
+   * {@link #firstTopic()} if it is known, and otherwise any input topic of the stage. Any input
+   * topic works, because schemas are looked up by ID and the subject only selects the registry
+   * context.
    */
   String schemaTopic();
 }

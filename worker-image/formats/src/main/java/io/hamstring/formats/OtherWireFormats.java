@@ -38,7 +38,10 @@ final class OtherWireFormats {
         : failure;
   }
 
-  /** Builds the message, dropping the original failure's remedy because it would mislead. */
+  /**
+   * Builds the error message for a schema ID in an unsupported place. It quotes {@code failure}
+   * only up to the first semicolon, because the advice that follows would be misleading.
+   */
   private static String message(WireFormat part, String place, String settings, String failure) {
     return "the schema ID of the %s is %s, which is not supported; give the producer %s (%s)"
         .formatted(part, place, settings, failure.split("; ", 2)[0]);

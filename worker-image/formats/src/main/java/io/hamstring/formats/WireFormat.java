@@ -98,8 +98,8 @@ public enum WireFormat {
   }
 
   /**
-   * Encodes JSON with a schema. Unlike the public overload, it encodes null as the schema's null
-   * value.
+   * Encodes JSON with a schema. If {@code json} is null, the JSON value {@code null} is encoded,
+   * whereas the public overload returns no bytes.
    */
   byte[] encode(byte[] json, Parsed schema, Original original) throws MismatchException {
     if (schema.encryption().isPresent()) {

@@ -61,9 +61,12 @@ record ConnectionPool(SqlStageSettings settings, Path secretsFolder) {
   }
 
   /**
-   * The socket timeout for logins, in the driver's unit. The pool opens one connection at a time,
-   * so a hanging login would block all later ones. Transactions set their own timeout. Other
-   * drivers only get JDBC's login timeout, which the pool derives from its connection timeout.
+   * The socket timeout for logins: in seconds for PostgreSQL, and in milliseconds for MySQL and
+   * MariaDB. The pool opens one connection at a time, so a hanging login would block all later
+   * ones. Transactions set their own timeout.
+   *
+   * <p>Empty for other databases. Their drivers only get JDBC's login timeout, which the pool
+   * derives from its connection timeout.
    */
   private Optional<String> socketTimeout() {
     var url = settings.url();

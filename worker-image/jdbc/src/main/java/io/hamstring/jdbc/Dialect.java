@@ -138,9 +138,9 @@ enum Dialect {
    * MySQL and MariaDB. The sink takes a named lock, which identifies the session of a frozen worker
    * and is not released by a deadlock.
    *
-   * <p>The user's writer runs with the session's original timeouts. In MySQL, a lock timeout rolls
-   * back only the statement, so a shorter timeout would lose rows if the user's code catches the
-   * error.
+   * <p>The sink's short lock timeout does not apply to the user's writer, which runs with the
+   * session's original timeouts. In MySQL, a lock timeout rolls back only the statement. If the
+   * writer caught that error, the transaction would commit without the statement's rows.
    */
   MYSQL {
 
@@ -273,7 +273,10 @@ enum Dialect {
     return MySqlErrors.isLostOptimisticLock(failure);
   }
 
-  /** Whether the exception's class may wrongly indicate a connection failure. */
+  /**
+   * Whether to ignore the exception's Java class when classifying the failure. For some MySQL and
+   * MariaDB errors, the class wrongly indicates a connection failure.
+   */
   static boolean hasMisleadingClass(SQLException failure) {
     return MySqlErrors.isAboutStatement(failure) || MySqlErrors.preciseState(failure).isPresent();
   }
@@ -295,8 +298,8 @@ enum Dialect {
     try (var statement = connection.createStatement()) {
       statement.execute(SAVEPOINT);
     } catch (SQLException refused) {
-      // Either the database does not support savepoints, or the next statement fails for the same
-      // reason.
+      // Continue without a savepoint, because the database may not support them. If the failure has
+      // another cause, the next statement fails too and reports it.
       LOG.debug("cannot set a savepoint", refused);
     }
     return changed;
@@ -311,8 +314,8 @@ enum Dialect {
   }
 
   /**
-   * Whether this failure implies that the transaction was rolled back, so that the savepoint need
-   * not be checked.
+   * Whether this kind of failure means that the database itself rolled back the transaction. If so,
+   * there is no need to check the savepoint to see whether the user's code ended the transaction.
    */
   boolean explainsEndOfTransaction(DatabaseFailure failure) {
     return failure == DatabaseFailure.BUSY || failure == DatabaseFailure.UNREACHABLE;

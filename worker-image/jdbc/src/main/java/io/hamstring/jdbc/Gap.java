@@ -20,9 +20,11 @@ record Gap(Partition partition, OptionalLong from, long to) {
   private static final int MAX_LISTED = 5;
 
   /**
-   * Compares a partition's offset row with the records known to be delivered.
+   * Returns the delivered records that the database is missing, judging by the partition's row in
+   * the offset table. Empty if none are missing.
    *
-   * @param delivered the offset after the last delivered record that will not be read again
+   * @param delivered the offset that the row must have reached. It follows the last delivered
+   *     record, not counting records that the worker will read again.
    */
   static Optional<Gap> between(Optional<StoredOffset> row, InputPosition position, long delivered) {
     if (row.isEmpty()) {
@@ -30,8 +32,8 @@ record Gap(Partition partition, OptionalLong from, long to) {
       return Optional.of(new Gap(position.partition(), start, delivered))
           .filter(gap -> start.orElse(0) < delivered);
     }
-    // Start the gap at the row's own offset, not at the rewind offset. A backup taken before a
-    // rewind contains the results up to the row's offset.
+    // Start the gap at the row's stored offset, even if a rewind (a request to reprocess) goes back
+    // further. A backup taken before the rewind contains the results up to the stored offset.
     var from = OptionalLong.of(row.get().nextOffset());
     return Optional.of(new Gap(position.partition(), from, delivered))
         .filter(gap -> row.get().after(position.rewind()).nextOffset() < delivered);
@@ -43,9 +45,9 @@ record Gap(Partition partition, OptionalLong from, long to) {
   }
 
   /**
-   * The first offset to deliver if the partition has no offset row. This is the rewind offset if
-   * nothing has been delivered since a rewind. Otherwise it is the offset at which the group began,
-   * or empty if that is unknown.
+   * The first offset to deliver if the partition has no row in the offset table. After a rewind (a
+   * request to reprocess) with no deliveries since, this is the offset to reprocess from. Otherwise
+   * it is the offset at which the group began, or empty if that is unknown.
    */
   static OptionalLong startWithoutRow(InputPosition position, long delivered) {
     if (position.rewind().number() > 0 && delivered <= position.rewind().offset()) {

@@ -211,8 +211,9 @@ public final class JdbcSink implements OffsetStoringProcessor {
     }
     if (options.isPerRecord() && context.observer() instanceof TransactionProvider.Tracing) {
       tracing = context.observer();
-      // Pass an observer that does nothing but is not NONE. As with any real observer,
-      // ObservedWriter then calls write for each record instead of the writer's own writeBatch.
+      // The sink traces the whole transaction itself, so give the writer a no-op observer. It must
+      // be a different object than NONE. With NONE, ObservedWriter would call the writer's own
+      // writeBatch instead of calling write for each record.
       RecordObserver traced = RecordObserver.NONE::observe;
       writer.init(
           new StageContext(context.stage(), List.of(), context.config(), traced), lookupTables);
@@ -402,8 +403,8 @@ public final class JdbcSink implements OffsetStoringProcessor {
           });
     } catch (SQLException failure) {
       if (!passesGivenUp && SqlFailures.provesMissingTable(failure)) {
-        // The database was restored from a backup older than the tables, so treat every offset row
-        // as missing.
+        // The sink's tables are missing, so the database was restored from a backup taken before
+        // they were created. Treat every offset row as missing.
         return positions.stream()
             .flatMap(position -> Gap.toKafka(Optional.empty(), position).stream())
             .toList();

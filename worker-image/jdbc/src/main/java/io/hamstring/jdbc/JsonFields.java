@@ -26,9 +26,10 @@ final class JsonFields {
   private final Map<String, JsonFields> members = new HashMap<>();
   private final Map<Integer, JsonFields> items = new HashMap<>();
 
-  /** The paths that end at this node, and the paths that continue below it. */
+  /** The requested paths that end at this node of the document. */
   private final List<List<String>> ending = new ArrayList<>();
 
+  /** The requested paths that continue below this node. */
   private final List<List<String>> passing = new ArrayList<>();
 
   JsonFields(List<List<String>> paths) {

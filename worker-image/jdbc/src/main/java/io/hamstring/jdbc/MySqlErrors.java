@@ -55,11 +55,16 @@ final class MySqlErrors {
   }
 
   /**
-   * Returns the SQLSTATE for an "illegal mix of collations" error. There are two cases. If a
-   * parameter (shown as COERCIBLE) contains a character that its column cannot store, the record is
-   * invalid. If the statement's collations conflict or have merged into NONE, every record fails.
+   * Returns the SQLSTATE for an "illegal mix of collations" error, which has two causes:
    *
-   * @return null if the message shows neither case
+   * <ul>
+   *   <li>A parameter contains a character that its column cannot store. The message shows the
+   *       parameter as COERCIBLE. Only this record is invalid.
+   *   <li>The statement itself mixes collations. The message shows different collations, or NONE
+   *       for an expression that combines them. Every record fails.
+   * </ul>
+   *
+   * @return null if the message shows neither cause
    */
   private static String stateOfMixedCollations(String message) {
     long fixed =

@@ -23,8 +23,8 @@ record PartitionKey(String group, String topicId, int number) {
   }
 
   /**
-   * The key under which rejections are stored once their dead letters are committed to Kafka. Under
-   * the partition's own key, workers of earlier releases would delete them.
+   * The key for rejections whose dead letters are committed to Kafka. A separate key is required,
+   * because workers of earlier releases delete such rejections under the partition's normal key.
    */
   PartitionKey committed() {
     return new PartitionKey(group, topicId + ":dead", number);

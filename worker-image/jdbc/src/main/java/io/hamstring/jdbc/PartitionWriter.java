@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * first offset. One statement is used because each extra round trip costs about a tenth of the
  * throughput.
  *
- * <p>If the row is behind the batch, the offsets in between are stored as rejected. The worker may
- * have given up a record at one of these offsets, and may die before its dead letter is committed
- * to Kafka.
+ * <p>If the row is behind the batch, the offsets in between are stored as rejected, because the
+ * worker may have dead-lettered or skipped a record there. If the worker dies before the dead
+ * letter is committed to Kafka, the next owner then knows that the record was not written.
  *
  * <p>If {@link Dialect#takesSnapshotAtFirstRead}, the sink must not perform a non-locking read
  * before the writer runs in the same transaction.
@@ -60,8 +60,8 @@ final class PartitionWriter {
   private record Written(long rewindNumber, long nextOffset) {}
 
   /**
-   * The arguments of an {@link UnappliedOffsets#passOver} call that is deferred until after the
-   * writer.
+   * Offsets that must still be stored as unapplied, from the offset of {@code row} up to {@code
+   * offset}. {@link UnappliedOffsets#passOver} stores them after the user's writer has run.
    */
   private record Postponed(StoredOffset row, long offset) {}
 
@@ -140,9 +140,9 @@ final class PartitionWriter {
   }
 
   /**
-   * Advances the offset row past dead-lettered or skipped records that no later batch has followed.
-   * Their dead letters cannot be replayed until the row has passed them. Does nothing while the
-   * database is missing delivered records.
+   * Advances the offset row past dead-lettered or skipped records. Normally the next batch does
+   * that, but none may arrive, and a dead letter cannot be replayed until the row is past its
+   * offset. Does nothing while the database is missing delivered records.
    */
   void passGivenUp(Connection connection, InputPosition position)
       throws SQLException, ProcessorUnavailableException {
@@ -166,12 +166,12 @@ final class PartitionWriter {
 
   /**
    * Blocks the partition after one of the writer's statements committed or rolled back the
-   * transaction. Stores a rejection for the attempt's records and advances the offset row past
-   * them, because a retry could apply some of them twice.
+   * transaction. A retry could apply some of the transaction's records twice. This method therefore
+   * stores a rejection for them, and advances the offset row past them.
    *
-   * <p>The row was unlocked in the meantime, so another owner may have advanced it further. In that
-   * case the row keeps its offset, and the rejection also covers the other owner's records. The
-   * manual repair that the error describes reprocesses those records too.
+   * <p>The end of the transaction unlocked the row, so another owner may have advanced it further.
+   * In that case the row keeps its offset, and the rejection also covers the other owner's records.
+   * The manual repair that the error describes reprocesses those records too.
    */
   private ProcessorUnavailableException stop(Attempt attempt) {
     var position = attempt.position;
@@ -187,7 +187,8 @@ final class PartitionWriter {
                 var passed = row.hasPassed(last(records)) ? row : row.passing(last(records), -1);
                 long end = passed.nextOffset();
                 var stored = new Rejection(first, end - 1, EndedTransactionException.REASON);
-                // Store the postponed rejections now, because the writer's statement may have
+                // The rejections for the offsets before these records may have been deferred until
+                // after the writer. Store them now, because the writer's statement may have
                 // committed the offset row without them.
                 var from =
                     attempt.postponed == null
@@ -351,8 +352,9 @@ final class PartitionWriter {
         EndedTransactionException.requireNoneIn(
             rejections, position.partition().toString(), tables);
       }
-      // Also repeat the rejections whose dead letters were already committed. If an offset that a
-      // worker committed has moved back, Kafka has lost the later dead letters too.
+      // Also report the rejections whose dead letters were committed to Kafka earlier. The worker
+      // reads these records again only if Kafka lost the worker's later offset commits. In that
+      // case, Kafka also lost the dead letters that were committed with them.
       if (position.deliveredOffset() > 0 && records.get(0).original().isEmpty()) {
         rejections.addAll(unapplied.committed(connection, first, last(taken()).offset()));
       }
@@ -378,8 +380,8 @@ final class PartitionWriter {
 
     /**
      * After a log truncation, moves the offset row back to just after the last delivered record.
-     * This transaction writes no record. A rejected record would roll back the move, and its
-     * rejection could then not be stored.
+     * Records are written only in the next transaction. Otherwise a rejected record would also roll
+     * back the update of the row, and the rejection could then not be stored.
      */
     private Delivery moveBack(Connection connection, StoredOffset row) throws SQLException {
       long delivered =
@@ -398,8 +400,9 @@ final class PartitionWriter {
       if (!transaction.dialect().takesSnapshotAtFirstRead()) {
         unapplied.passOver(connection, position, row, offset);
       } else if (!row.at(offset, lastRejection).equals(row)) {
-        // Defer recording the skipped offsets until after the writer. If there are none, a later
-        // transaction drops the old rejections.
+        // Storing the skipped offsets requires a read, which would take the snapshot too early, so
+        // defer it until after the writer. If there is nothing to store, the cleanup of old
+        // rejections is left to a later transaction.
         postponed = new Postponed(row, offset);
       }
       tables.offsets().update(connection, key, row.passing(last(taken()), lastRejection));
@@ -421,10 +424,12 @@ final class PartitionWriter {
     }
 
     /**
-     * Marks already processed records as skipped instead of delivered, if the group's committed
-     * offset has no delivery metadata. Such an offset was set by a tool, and may lie before the
-     * first record that the stage processed. Records that are repeated after a crash do count as
-     * delivered, because that count was never committed to Kafka.
+     * Reports already processed records as skipped instead of delivered, if a tool has set the
+     * group's committed offset. Such an offset has no delivery metadata. It may lie before the
+     * first record that the stage processed, so these records may never have been written.
+     *
+     * <p>Records that are read again after a crash do count as delivered, because their first
+     * delivery was never committed to Kafka.
      */
     private void leaveOut(List<? extends InputRecord> earlier) {
       if (position.deliveredOffset() == 0 && position.rewind().number() == 0) {
@@ -467,8 +472,8 @@ final class PartitionWriter {
     /**
      * Calls the writer, and returns the number of records written. With {@link
      * Grouping#ABOUT_A_SECOND}, a writer that takes single records is stopped after about a second.
-     * It is not stopped if the records include replayed dead letters, because this transaction has
-     * already claimed all of them.
+     * It is not stopped if the records include replayed dead letters. This transaction has already
+     * removed their stored rejections, so a later transaction would skip them.
      */
     private int write(
         List<InputRecord> due, Transaction transaction, JdbcBatchWriter target, Connection guarded)

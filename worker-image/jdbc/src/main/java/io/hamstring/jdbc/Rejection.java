@@ -1,6 +1,9 @@
 package io.hamstring.jdbc;
 
-/** A range of offsets that the partition's offset row has passed without a record being applied. */
+/**
+ * A range of offsets for which no record was written to the database, although the partition's
+ * stored offset has advanced beyond them.
+ */
 record Rejection(long firstOffset, long lastOffset, String reason) {
 
   boolean contains(long offset) {

@@ -83,8 +83,9 @@ final class SqlFailures {
 
   /**
    * Returns the exception for a writer that returned normally although its transaction is marked
-   * rollback-only. This is a {@link RecordConflictException}, unless {@code error} shows that the
-   * record may not be at fault.
+   * rollback-only. If {@code error} is classified as an unavailable database or an undecided
+   * failure, that classification is returned. Otherwise the record is blamed, with a {@link
+   * RecordConflictException}.
    *
    * @param error the database error that the writer caught, if known
    */
@@ -115,8 +116,8 @@ final class SqlFailures {
   private static Exception classified(SQLException failure) {
     var state = stateOf(failure);
     if (Dialect.isLostOptimisticLock(failure)) {
-      // Return it unchanged, so that the worker handles it like a framework's optimistic lock
-      // exception.
+      // Return the SQLException unwrapped, so that the worker handles it like a framework's
+      // optimistic lock exception.
       return failure;
     }
     if (isTooSlow(failure)) {

@@ -6,22 +6,24 @@ import io.hamstring.stage.InputRecord;
 /**
  * A partition's row in the offset table.
  *
- * <p>Each rewind has a higher number than the previous one, and only a higher number resets the
- * row. A worker that was frozen during a rewind therefore cannot reset the row again. The row
- * stores the leader epoch of its last record, because new records reuse offsets after an unclean
- * leader election.
+ * <p>A rewind is a request to reprocess records, and moves the row back. Rewinds are numbered in
+ * increasing order, and the row applies only a number higher than its own. A worker that was frozen
+ * during a rewind therefore cannot move the row back again.
  *
- * @param nextOffset every record before this offset was applied or given up
+ * <p>The row stores the leader epoch of its last record, because new records reuse offsets after an
+ * unclean leader election.
+ *
+ * @param nextOffset every record before this offset was applied, dead-lettered or skipped
  * @param leaderEpoch the leader epoch of the last such record, or -1
- * @param rewindNumber the latest rewind that has reset the row
+ * @param rewindNumber the number of the latest rewind applied to the row
  * @param lastRejection an upper bound on the rejected offsets whose dead letters may not be
  *     committed to Kafka yet; -1 if there are none
  */
 record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long lastRejection) {
 
   /**
-   * Creates a row that is new or was moved back to {@code offset}. It is {@linkplain #isReset
-   * marked as reset}, because stale rejections may remain for later offsets.
+   * Creates a row that is new or was moved back to {@code offset}. The row is marked as reset, so
+   * that a later transaction deletes any rejections that are still stored from that offset on.
    */
   static StoredOffset resetTo(long offset, Rewind rewind) {
     return new StoredOffset(offset, -1, rewind.number(), Long.MAX_VALUE);

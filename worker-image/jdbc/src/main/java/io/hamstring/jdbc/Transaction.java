@@ -118,7 +118,7 @@ final class Transaction {
     return session;
   }
 
-  /** Prepares for a further record, or returns false if the transaction must roll back. */
+  /** Prepares the transaction for its next record. Returns false if it is marked rollback-only. */
   boolean beginNextRecord() {
     if (open.isRollbackOnly()) {
       return false;

@@ -20,7 +20,10 @@ record TransactionRunner(
     RecordObserver tracing,
     RecordObserver observer) {
 
-  /** Advances a partition's row, and passes the new records to a writer. */
+  /**
+   * Advances a partition's row in the offset table, and passes the records that have not been
+   * written yet to the writer.
+   */
   interface Write {
     Delivery run(Transaction transaction, JdbcBatchWriter writer) throws Exception;
   }

@@ -7,8 +7,9 @@ import java.time.Duration;
  * a second. The size starts at one record, because the time spent in transaction listeners is known
  * only after the commit.
  *
- * <p>If even a single record takes more than half a second, the target is twice that record's time.
- * Otherwise a writer with a high fixed cost per batch would get single records forever.
+ * <p>If a transaction with a single record takes more than half a second, the class aims for twice
+ * that duration instead of one second. Without this rule, a writer with a high fixed cost per batch
+ * would get single records forever.
  *
  * @param records the maximum number of records in the next transaction
  * @param leastNanos the estimated minimum duration of a transaction

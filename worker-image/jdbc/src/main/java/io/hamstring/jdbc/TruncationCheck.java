@@ -14,11 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the offset rows that are ahead of their Kafka logs, and stores where those logs end.
+ * Finds the rows of the offset table that are beyond the end of their Kafka logs, and stores where
+ * those logs end.
  *
- * <p>The rows are read before the high watermarks, because a row that is read later may already
- * include newer records. If a log seems truncated, the high watermarks are requested again, because
- * only the second response is verified with other brokers.
+ * <p>The rows are read before the high watermarks. In the opposite order, a row could include
+ * records that were appended in between, and its log would seem truncated.
+ *
+ * <p>The first high watermarks can come from a stale leader. If a log seems truncated, they are
+ * requested again, and the worker then verifies them with other brokers.
  */
 record TruncationCheck(DataSource dataSource, SinkTables tables) {
 
@@ -28,8 +31,9 @@ record TruncationCheck(DataSource dataSource, SinkTables tables) {
   private record RowAhead(InputPosition position, StoredOffset row, Optional<Truncation> known) {
 
     /**
-     * The partition's high watermark, if it shows a new truncation. It must be below the log end of
-     * the already stored truncation or, if there is none, below the row's offset.
+     * Returns the partition's high watermark if it shows a new truncation, that is, if it is below
+     * the row's offset. If a truncation is already stored, the high watermark must be below that
+     * truncation's log end.
      */
     Optional<Long> lowerEndIn(Map<Partition, Long> highWatermarks) {
       long knownEnd = known.map(Truncation::logEnd).orElse(row.nextOffset());

@@ -10,9 +10,10 @@ import java.util.Optional;
  * rejections table. That table is used because adding a column would require a permission that the
  * sink's database user may lack.
  *
- * <p>The range applies only while the partition's offset row {@linkplain StoredOffset#isReset is
- * reset} and is at the end of the range. It therefore expires when a user moves the row, or when a
- * worker of any release advances it. The SQL statement in the manual relies on this format.
+ * <p>The range is valid only while the partition's row in the offset table meets two conditions: it
+ * is marked as reset ({@link StoredOffset#isReset}), and its next offset directly follows the
+ * range. The range therefore expires when a user moves the row, or when a worker of any release
+ * advances it. The SQL statement in the manual relies on this format.
  */
 record TruncationMarks(SinkTables tables, PartitionKey key) {
 

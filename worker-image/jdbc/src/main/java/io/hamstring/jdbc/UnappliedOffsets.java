@@ -37,8 +37,8 @@ final class UnappliedOffsets {
 
   /**
    * The first offset given to {@link #passOver} in this process, or -1. Ranges below it are always
-   * kept as possible dead letters, because a replay request or a tool may have erased the offset
-   * metadata that tells where dead letters end.
+   * kept, because they may contain dead letters. The metadata of the committed offset normally
+   * tells where the dead letters end, but a replay request or a tool may have erased that metadata.
    */
   private final AtomicLong firstSeen = new AtomicLong(-1);
 

@@ -25,7 +25,8 @@ record BrokerReleases(Admin admin, ClientProperties properties) {
   private static final String METADATA_VERSION = "metadata.version";
 
   /**
-   * The {@code metadata.version} level of 4.3-IV0. No later release is known to contain the fix.
+   * The {@code metadata.version} level of 4.3-IV0, the first release that can lose markers. All
+   * later releases count as affected too, because none is known to contain the fix.
    */
   private static final int FIRST_AFFECTED = 30;
 

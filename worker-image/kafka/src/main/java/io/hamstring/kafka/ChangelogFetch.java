@@ -33,8 +33,9 @@ final class ChangelogFetch {
   private static final Duration POLL = Duration.ofMillis(10);
 
   /**
-   * How long fetching continues once another partition is waiting for the read to return. The read
-   * does not return immediately, because starting the next read costs round trips.
+   * How long fetching continues after one partition has finished, or after more partitions have
+   * been queued for reading. Both wait for this call to return. The call does not return
+   * immediately, because resuming the unfinished partitions in a new call costs round trips.
    */
   private static final Duration GRACE = Duration.ofMillis(250);
 
@@ -196,8 +197,9 @@ final class ChangelogFetch {
   }
 
   /**
-   * Determines why the call timed out. Pending offset requests time out at the same moment, and
-   * their failures give the cause.
+   * Determines whether the call ran out of time because of throttling. First collects the results
+   * of the pending offset requests. They have the same timeout as the call, so a partition whose
+   * leader did not respond ends with that request's failure.
    */
   private Stop timeIsOver() {
     open.values().stream().filter(read -> read.awaitedRange != null).toList().forEach(this::begin);

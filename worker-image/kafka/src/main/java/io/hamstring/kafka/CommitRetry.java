@@ -6,8 +6,9 @@ import java.time.Duration;
 
 /**
  * The retry limit for a commit. The Kafka client retries transient coordinator errors itself, until
- * the call times out. Most stages then give up. The monitoring sink has already inserted its rows,
- * so it repeats the call until {@code timeouts.commitRetry} has passed.
+ * the call times out. Most stages then give up. A stage of type {@code monitoring} has already
+ * inserted the transaction's rows into its database, so it repeats the call until {@code
+ * timeouts.commitRetry} has passed.
  *
  * @param callTimeout the client's {@code max.block.ms}
  * @param calls how many calls of one transaction may time out

@@ -97,7 +97,11 @@ final class DepartedInstances {
     }
   }
 
-  /** The problem to report, or null while Kafka may still abort the transaction at its timeout. */
+  /**
+   * Returns the problem to report for partitions that an open transaction has blocked for {@code
+   * waited}. Returns null until the transaction timeout and {@link #EXPIRY_DELAY} have passed,
+   * because Kafka may still abort the transaction itself.
+   */
   private WorkerProblem problemAfter(Duration waited, Set<Partition> partitions) {
     if (waited.compareTo(transactionTimeout.plus(EXPIRY_DELAY)) <= 0) {
       return null;

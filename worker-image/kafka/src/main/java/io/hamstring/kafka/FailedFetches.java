@@ -46,8 +46,8 @@ final class FailedFetches {
       var partition = failed.get();
       long position = consumer.position(partition);
       consumer.seek(partition, position + 1);
-      // No failure is reported for a partition whose records the caller has dropped, because it
-      // resumes at an earlier offset anyway.
+      // Do not report the failure if the caller has paused the partition. Its fetched records are
+      // discarded, and it resumes at an earlier offset anyway.
       if (!pausedPartitions.isDropped(partition)) {
         moved.put(partition, new FetchFailure(position, reason(failure)));
         movedInThisPoll = partition;

@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
  * Detects repeated fetch timeouts from a broker. The client silently reconnects and retries, so
  * this class compares the client's request and response counts for each broker. Not thread-safe.
  *
- * <p>A period without responses does not prove a timeout, because quotas, long polls and paused
- * partitions cause such periods too. A timeout is counted only if the next such period follows
- * immediately, and the number of unanswered requests has grown.
+ * <p>A silence (a period without responses) does not prove a timeout, because quotas, long polls
+ * and paused partitions cause silences too. After a real timeout, the client reconnects and its
+ * next fetch also gets no response. A timeout is therefore counted only if a second silence follows
+ * immediately, with more unanswered requests than in the first.
  */
 final class FetchTimeouts {
 
@@ -129,8 +130,8 @@ final class FetchTimeouts {
         answeredAt = now;
         isSilent = false;
         if (now - silentAt > timeout) {
-          // Responses have continued for longer than a reconnect takes, so they are fetch
-          // responses.
+          // The responses right after a silence may only belong to a reconnect. These have
+          // continued for longer than a reconnect takes, so fetches are succeeding again.
           endSeries();
         }
       } else if (now - answeredAt > 2 * timeout) {

@@ -28,8 +28,8 @@ record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * The limit to which the timeout grows for slow brokers. A new admin client needs five responses
-   * within this time.
+   * The limit to which the timeout grows for slow brokers. It must allow for five responses,
+   * because each check uses a new admin client that has to connect first.
    */
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(16);
 

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * Prevents an offset commit for an input topic that was deleted and recreated. The consumer keeps
  * its position in a recreated topic, and older brokers accept the commit. Thread-safe.
  *
- * <p>The topic IDs are compared only after a metadata update. The consumer fetches by topic ID, so
- * it cannot reach the new topic earlier.
+ * <p>The topic IDs are compared only after the consumer has updated its metadata. That is enough,
+ * because the consumer fetches by topic ID, and learns the new topic's ID only from such an update.
  */
 final class InputTopicIds {
 
@@ -26,8 +26,8 @@ final class InputTopicIds {
   private final Map<String, KnownId> known = new ConcurrentHashMap<>();
 
   /**
-   * The topic ID for each topic's records, by topic name. The records share a mutable reference,
-   * because some are fetched before the ID is known.
+   * By topic name, a mutable holder of the topic's ID. All records of a topic share the holder, so
+   * that records fetched before the ID is known get it later.
    */
   private final Map<String, AtomicReference<String>> idsForRecords = new ConcurrentHashMap<>();
 

@@ -84,8 +84,9 @@ final class KafkaChangelogReader implements ChangelogReader {
   }
 
   /**
-   * Checks the partitions of one changelog topic. The result for the highest partition applies to
-   * all, unless the topic has too few partitions.
+   * Checks the given partitions of one changelog topic. Only the partition with the highest number
+   * is checked, and its result is used for all. If that partition does not exist, the existing
+   * partitions get a separate check.
    */
   private Map<Partition, Check> checkTopic(ChangelogAdmin admin, List<Partition> changelogs) {
     var last = Collections.max(changelogs);

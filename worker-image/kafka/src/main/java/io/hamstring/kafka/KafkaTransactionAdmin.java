@@ -121,9 +121,10 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
           return Outcome.ABORTED;
         }
         case ONGOING -> {
-          // Abort the transaction with a single InitProducerId request. Do not retry it, because a
-          // successful request erases the outcome. If the request is not supported, Kafka aborts
-          // the transaction at its timeout.
+          // Abort the transaction with a single InitProducerId request. Read the state before
+          // sending another: once the transaction is complete, that request would succeed, and the
+          // coordinator would forget whether the transaction was committed or aborted. If the
+          // request is not supported, Kafka aborts the transaction at its timeout.
           if (whyNoMarkers().isEmpty()) {
             connect(callTimeout).tryInit();
           }
@@ -192,8 +193,9 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
           var requests = connect(callTimeout);
           writeMarkers(requests, ofTopics, hasGroup, outcome == Outcome.COMMITTED);
           if (hasGroup) {
-            // Write the marker twice, because a worker cannot see the leader epoch of
-            // __consumer_offsets and could miss a brief loss of its leader.
+            // The coordinator can skip a marker while a partition has no leader. For
+            // __consumer_offsets, a worker cannot see the leader epoch, and so could miss a brief
+            // loss of the leader. Write that marker a second time as a precaution.
             writeMarkers(requests, Set.of(), true, outcome == Outcome.COMMITTED);
           }
           LOG.info(
@@ -305,7 +307,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   /**
    * Runs a request and classifies its failure.
    *
-   * @param timeout null for an essential call, which uses the default timeout
+   * @param timeout the call's own short timeout, or null for the default timeout
    */
   private <T> T call(Duration timeout, Function<Duration, T> request) {
     try {

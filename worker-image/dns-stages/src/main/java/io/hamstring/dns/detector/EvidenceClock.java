@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the newest log timestamp of one value in the state store while a record is processed. The
- * clock decides which queries are late, and which stored queries (the evidence) are still needed to
- * evaluate queries that arrive on time. Each value has its own clock, because the timestamps of
- * different clients in a partition can be far apart. Times are in microseconds since 1970.
+ * Tracks the newest log timestamp of the queries (the evidence) that a detector keeps under one key
+ * of its state store. While a record is processed, the clock decides which new queries are late,
+ * and which stored queries are still needed to evaluate queries that arrive on time. Each key has
+ * its own clock, because the timestamps of different clients in a partition can be far apart. Times
+ * are in microseconds since 1970.
  */
 final class EvidenceClock {
 
@@ -52,15 +53,16 @@ final class EvidenceClock {
   }
 
   /**
-   * Whether evidence with timestamps from {@code first} to {@code last} must be kept. That is the
-   * case if one of these times is within {@code window} plus the allowed lateness of the evidence:
+   * Whether evidence with timestamps from {@code first} to {@code last} must be kept. That range is
+   * first widened at both ends by {@code window} plus the allowed lateness. The evidence is kept if
+   * the widened range contains one of these times:
    *
    * <ul>
-   *   <li>the newest time
-   *   <li>the newest time before the current record, so that one line with a wrong timestamp erases
-   *       nothing
-   *   <li>any time in the range of the lines added from the current record, because the collector
-   *       repeats those lines
+   *   <li>the clock's newest time
+   *   <li>the clock's newest time before the current record, so that one line with a wrong
+   *       timestamp erases nothing
+   *   <li>any time between the earliest and the latest line added from the current record, because
+   *       the collector stage repeats lines in later batches
    * </ul>
    */
   boolean needs(long first, long last, long window) {
@@ -72,9 +74,9 @@ final class EvidenceClock {
   }
 
   /**
-   * Whether {@code time} is within {@link #WINDOW} plus the allowed lateness of the evidence from
-   * {@code first} to {@code last}. If so, a late line could cause both to be evaluated in the same
-   * window.
+   * Whether {@code time} is close to the evidence from {@code first} to {@code last}: no further
+   * away than {@link #WINDOW} plus the allowed lateness. A late line could then put that time and
+   * the evidence into the same window.
    */
   boolean isWithinReach(long time, long first, long last) {
     return first - lateness - WINDOW <= time && time <= last + lateness + WINDOW;

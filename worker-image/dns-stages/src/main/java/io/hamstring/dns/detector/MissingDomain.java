@@ -6,8 +6,8 @@ import io.hamstring.dns.state.ValueWriter;
 import java.util.List;
 
 /**
- * A registered domain that a client failed to resolve. The client queried it at least every five
- * minutes from {@code first} to {@code last}.
+ * A registered domain that a client failed to resolve. One instance covers a series of queries from
+ * {@code first} to {@code last}, with at most five minutes between consecutive queries.
  *
  * @param name the first queried name in the domain
  * @param logOdds the log-odds that the domain is generated, judged by its name alone

@@ -9,7 +9,8 @@ import java.util.List;
  *
  * @param weight the queries' total weight, in characters of encoded data
  * @param queries in the order of their times; at least one
- * @param recentLines the lines that arrived last, including those of other windows
+ * @param recentLines the most recently received log lines of this client and domain; their
+ *     timestamps can lie outside this window
  */
 record NameWindow(long weight, List<WeighedQuery> queries, List<EvidenceLine> recentLines) {
 
@@ -27,7 +28,9 @@ record NameWindow(long weight, List<WeighedQuery> queries, List<EvidenceLine> re
     return (int) queries.stream().mapToInt(query -> query.name).distinct().count();
   }
 
-  /** Whether most queries have a type whose answer can carry data. */
+  /**
+   * Whether most queries are polls. A poll is a query whose answer can carry data to the client.
+   */
   boolean mostlyPolls() {
     return 2 * queries.stream().filter(query -> query.polls).count() > queries.size();
   }
@@ -37,7 +40,7 @@ record NameWindow(long weight, List<WeighedQuery> queries, List<EvidenceLine> re
     return (int) queries.stream().mapToInt(query -> query.length).average().orElse(0);
   }
 
-  /** The lines of this window that arrived last. */
+  /** The fields of those {@code recentLines} whose timestamps lie within this window. */
   List<JsonNode> newest() {
     return recentLines.stream()
         .filter(line -> line.time() >= first() && line.time() <= last())

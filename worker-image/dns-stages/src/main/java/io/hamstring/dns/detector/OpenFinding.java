@@ -65,8 +65,8 @@ record OpenFinding(Finding finding, QuietTimer timer, Duration retention) implem
   }
 
   /**
-   * The eviction priority. Until the behavior has ended, it is higher than the priority of any
-   * stored queries.
+   * The eviction priority. While the client's suspicious behavior continues, the finding has a
+   * higher priority than any stored queries.
    */
   @Override
   public double priority() {

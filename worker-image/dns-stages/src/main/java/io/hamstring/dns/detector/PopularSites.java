@@ -36,7 +36,10 @@ public final class PopularSites {
     }
   }
 
-  /** The content of the resource for these domains. */
+  /**
+   * Builds a Bloom filter of these domains, and serializes it in the format of the bundled resource
+   * file.
+   */
   public static byte[] encode(Set<String> domains) throws IOException {
     var filter = BloomFilter.create(Funnels.stringFunnel(UTF_8), domains.size(), SHARE_OF_MISTAKES);
     domains.forEach(filter::put);

@@ -95,8 +95,8 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
           data,
           false);
     }
-    // Use only the encoded labels as content, so that a random label shared by many hosts counts
-    // once.
+    // Queries with the same content count only once. Use only the encoded labels as the content, so
+    // that many host names that share one random label count as one query.
     return encoded.isEmpty()
         ? new QueryWeight(0, data, false)
         : new QueryWeight(Math.max(MIN_ENCODED_WEIGHT, data.length()), encoded, false);

@@ -17,8 +17,9 @@ final class VisitedSites {
   private static final long MINUTE = TimeUnit.MINUTES.toMicros(1);
 
   /**
-   * The maximum number of sites stored per minute. For a client that visits this many, {@link
-   * DgaScore} already considers a window full of failed lookups to be a normal number.
+   * The maximum number of sites stored per minute. Storing more would not change the score: {@link
+   * DgaScore} tolerates more failed lookups the more sites a client visits, and at this number it
+   * already tolerates as many as a window can hold.
    */
   private static final int MAX_PER_MINUTE = 200;
 
@@ -28,7 +29,9 @@ final class VisitedSites {
   private long[] entries;
   private int size;
 
-  /** The number of different sites, and of those among them that could not be reached. */
+  /**
+   * The number of distinct sites visited, and how many of them had a lookup with a server failure.
+   */
   record Count(int sites, int failed) {}
 
   VisitedSites() {
@@ -74,7 +77,10 @@ final class VisitedSites {
     return true;
   }
 
-  /** Adds a whole name in place of a domain. Returns whether the visit is new. */
+  /**
+   * Records a visit under the full queried name instead of its registered domain. Returns whether
+   * the visit was added.
+   */
   boolean addName(String name, long time) {
     return add(Finding.hash(name), time, false);
   }

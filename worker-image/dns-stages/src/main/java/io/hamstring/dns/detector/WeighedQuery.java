@@ -9,8 +9,10 @@ final class WeighedQuery {
   /** Microseconds since 1970. */
   final long time;
 
-  // The hash of the whole name. {@link #content} is the hash of the data that the query transports.
+  /** The hash of the whole queried name. */
   final int name;
+
+  /** The hash of the data that the query transports. */
   final int content;
 
   /** The length of the name without its domain. */

@@ -150,8 +150,8 @@ final class DnsmasqLog {
       return isMissing(reply) ? WITHOUT_CLIENT : IGNORED;
     }
     var result = reply.group("result");
-    // dnsmasq logs failures as "reply error is SERVFAIL". Ignore other error codes, which would be
-    // mistaken for answer data.
+    // dnsmasq logs failures as "reply error is SERVFAIL". Ignore such a line if its code is not in
+    // ERRORS, because the code would be mistaken for answer data.
     boolean isRareError = "error".equals(reply.group("name")) && isData(result);
     if (isRareError || DNSSEC.matcher(result).lookingAt()) {
       return IGNORED;

@@ -102,8 +102,9 @@ public final class DnsmasqReplies {
   }
 
   private String takePrefix(Matcher reply) {
-    // Unless the reply is NXDOMAIN, forget all queries that wait for this name. NXDOMAIN is logged
-    // once per query, whereas an existing name can have many reply lines for one query.
+    // dnsmasq logs NXDOMAIN once per query, so further queries for the name keep waiting for their
+    // own reply line. Any other reply can have many lines for one query, so forget all queries that
+    // wait for the name.
     var waiting =
         DnsmasqLog.isMissing(reply)
             ? prefixesByName.get(name(reply))

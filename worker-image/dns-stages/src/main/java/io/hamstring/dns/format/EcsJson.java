@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 final class EcsJson implements JsonFormat {
 
-  // The IDs of the Windows DNS server events for queries from clients. Events that are in neither
-  // this set nor {@link #WINDOWS_RESPONSES}, such as 260 to 262, concern the upstream server.
+  // The IDs of the Windows DNS server events for queries from clients, and for the responses to
+  // them. All other events, such as 260 to 262, concern the upstream server.
   private static final Set<String> WINDOWS_QUERIES = Set.of("256", "259");
   private static final Set<String> WINDOWS_RESPONSES = Set.of("257", "258");
 

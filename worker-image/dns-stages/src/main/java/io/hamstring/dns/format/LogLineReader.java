@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class LogLineReader {
 
-  /** The reader of a stage without settings. */
+  /** The reader with default settings: no field mapping, and the sensor's timestamp format. */
   public static final LogLineReader DEFAULT =
       new LogLineReader(Optional.empty(), LogLineReader::isSensorTime);
 
@@ -178,8 +178,9 @@ public final class LogLineReader {
   }
 
   /**
-   * Reads the record that a log shipper has wrapped in this object. Prefers a DNS query, then the
-   * first record that is not invalid, then the first invalid one.
+   * Reads the record that a log shipper has wrapped in this object. If several fields contain a
+   * record, the first DNS query is returned. Without a query, the first valid or ignored record is
+   * returned, or else the first invalid one.
    */
   private Optional<LogLine> unwrapped(ObjectNode wrapper, Envelope outer) {
     if (outer.depth() >= MAX_WRAPPERS) {

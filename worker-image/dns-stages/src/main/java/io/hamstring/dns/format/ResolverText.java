@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * from a prefix such as a syslog header.
  *
  * @param response matches a response, with a named group for each field
- * @param anyResponse among the lines that only {@code other} matches, detects a response in an
- *     unsupported form
+ * @param anyResponse loosely matches a response. It is applied to lines that would otherwise be
+ *     ignored, to report responses in an unsupported form.
  * @param other matches the resolver's other lines, which are ignored
  */
 record ResolverText(String resolver, Pattern response, Pattern anyResponse, Pattern other) {

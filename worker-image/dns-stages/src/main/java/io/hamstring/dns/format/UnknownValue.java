@@ -43,8 +43,8 @@ public record UnknownValue(String field, String value) {
   }
 
   /**
-   * Whether the top-level domain contains an invalid character. Only the other labels can contain
-   * any character.
+   * Whether the name's last label contains an invalid character. The other labels are not checked,
+   * because they can contain any character.
    */
   private static boolean hasInvalidTopLevelDomain(String name) {
     int end = name.length() - (name.endsWith(".") ? 1 : 0);

@@ -93,8 +93,8 @@ public record BoundedStore(StateStore store, StateLimit limit) {
                 .ifPresentOrElse(
                     header -> oldestFirst.add(new Candidate(key, header)), () -> store.evict(key)));
     oldestFirst.sort(Comparator.comparingLong(candidate -> candidate.header.latest()));
-    // Check the retention against the 90th percentile of the stored times as well as against "now",
-    // because "now" comes from one log line whose clock could be wrong.
+    // "now" comes from a single log line, whose clock could be wrong. A value therefore counts as
+    // expired only if it has also expired at "recent", the 90th percentile of the stored times.
     long recent = oldestFirst.get((oldestFirst.size() - 1) * 9 / 10).header.latest();
     var target = limit.afterEviction();
     var useful = new ArrayList<Candidate>();

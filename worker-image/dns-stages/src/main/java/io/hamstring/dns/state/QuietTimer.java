@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
  *
  * @param last the time of the client's last activity
  * @param lead how far the timestamps of other records are ahead of the client's, because of a
- *     backlog or a wrong clock. It delays the deadline, and is updated when the timer turns out to
- *     have fired too early.
+ *     backlog or a wrong clock. The lead is added to the deadline. It is recalculated if the timer
+ *     fired too early, which shows when more activity arrives for the same period.
  * @param firedAt the time of the record that fired the timer, or {@link #RUNNING}
  */
 public record QuietTimer(long last, long lead, long firedAt) {

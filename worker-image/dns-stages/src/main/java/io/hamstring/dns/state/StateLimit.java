@@ -21,7 +21,7 @@ public record StateLimit(int entries, long bytes) {
     return new StateLimit(Integer.MAX_VALUE, bytes);
   }
 
-  /** The limit of the setting {@code maxStateBytes}. */
+  /** Reads the limit from the {@code maxStateBytes} setting. */
   public static StateLimit ofBytes(ConfigSection config) {
     return ofBytes(config.bytes("maxStateBytes", DEFAULT_BYTES));
   }

@@ -152,7 +152,8 @@ final class AvroCodec implements Codec {
   }
 
   /**
-   * Describes what mapping v1 gets wrong in this type; null if both mappings produce the same JSON.
+   * Describes what {@code spec.schemaRegistry.mapping: v1} converts incorrectly in this type.
+   * Returns null if v1 and v2 produce the same JSON.
    */
   private String faultIn(Schema type, Set<String> seen) {
     if (AvroUnions.hasSeveralRecords(type)) {

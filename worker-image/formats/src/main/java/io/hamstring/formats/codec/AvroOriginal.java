@@ -57,8 +57,9 @@ final class AvroOriginal implements Original {
   }
 
   /**
-   * Finds the input's object, array or array item with this content. Returns {@code UNKNOWN} if
-   * there is none, or if it occurs with different types.
+   * Looks up an object, array or array item of the input by the fingerprint of its JSON content.
+   * Returns {@code Value.UNKNOWN} if the input has no such content, or has it several times with
+   * different Avro types.
    */
   Value find(long fingerprint) {
     return root() == Value.UNKNOWN ? root : movable.getOrDefault(fingerprint, Value.UNKNOWN);

@@ -3,8 +3,8 @@ package io.hamstring.formats.codec;
 /** The rule sets for converting Avro to JSON. */
 enum AvroRules {
   /**
-   * Keys with mapping v1. They are stored in users' tables, so even incorrect conversions must not
-   * change.
+   * The rules for keys with {@code spec.schemaRegistry.mapping: v1}. Converted keys are stored in
+   * users' tables, so even incorrect conversions must not change.
    */
   FIRST_KEYS,
   /**

@@ -37,9 +37,9 @@ record AvroUnions(AvroRules rules) {
   }
 
   /**
-   * Returns the logical type with which to write a JSON value. With mapping v1, a Kafka Connect
-   * decimal is accepted both in Base64 and as a number. The stage receives such decimals in Base64
-   * in keys, but can build a key from the number in a record value.
+   * Returns the logical type with which to write a JSON value. With mapping v1, a stage receives a
+   * Kafka Connect decimal as Base64 in keys, but as a number in record values. The stage can build
+   * a key from a record value, so both forms are accepted.
    */
   AvroMeaning meaningFor(Schema schema, JsonNode json) {
     if (isDecimalInBase64(schema) && json.isNumber()) {

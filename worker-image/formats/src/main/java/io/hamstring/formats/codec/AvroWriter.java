@@ -154,7 +154,8 @@ final class AvroWriter {
     for (var branch : candidates) {
       attempt(union, branch, json).ifPresent(bytes -> fits.put(branch, bytes));
     }
-    // A map has no "@type". If a record fits too, the map wins only if the input had a map here.
+    // If the object fits both a map and a record, choose the map only if the input value was a map.
+    // A stage cannot select the map with "@type", because maps have no such member.
     var map = named(List.copyOf(fits.keySet()), Type.MAP.getName());
     if (fits.size() > 1 && map.isPresent()) {
       countFailedBranch();

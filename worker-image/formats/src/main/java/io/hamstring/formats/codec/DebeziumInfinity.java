@@ -17,8 +17,9 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
   private static final List<Long> FIRST_MILLIS = List.of(-9_223_372_036_832_400L);
 
   /**
-   * The epoch days that represent positive infinity. Debezium sends the first two when it reads the
-   * replication log. For a snapshot it sends one of the last two, depending on the time zone.
+   * The dates that represent positive infinity, as epoch days. When it reads the replication log,
+   * Debezium sends the dates in the years +5877611 and -5877611. In a snapshot, it sends one of the
+   * dates in the year +292278994, depending on the time zone.
    */
   private static final List<Long> LAST_DAYS =
       days("+5877611-06-21", "-5877611-06-21", "+292278994-08-16", "+292278994-08-17");

@@ -30,8 +30,8 @@ import java.util.function.Predicate;
 final class JsonSchemaCodec implements Codec {
 
   /**
-   * Limits the rounds of removing null members, because each round validates the whole output
-   * again.
+   * How many times null members are removed from an invalid output before it is rejected. The
+   * number is limited because the whole output is validated again after each removal.
    */
   private static final int MAX_REMOVALS = 200;
 
@@ -118,7 +118,8 @@ final class JsonSchemaCodec implements Codec {
     int removals = 0;
     for (var error = first; error != null; error = firstError(json)) {
       if (++removals > MAX_REMOVALS || !removeNullsOf(error, json)) {
-        // If a required member was null and has been removed, report the original type error.
+        // Removing a required member that was null turns a "type" error into a "required" error.
+        // Report the "type" error, which describes what the stage wrote.
         throw mismatch(
             "required".equals(error.getKeyword()) && "type".equals(first.getKeyword())
                 ? first
@@ -158,8 +159,8 @@ final class JsonSchemaCodec implements Codec {
   }
 
   /**
-   * Applies an edit at a path. An array index stands for all items, so that a long array requires
-   * only one round.
+   * Applies an edit to the JSON at a path. If the path leads through an array, the edit is applied
+   * to all items, so that the output is not validated again for each item.
    */
   private static boolean editAt(JsonNode json, NodePath path, int depth, Predicate<JsonNode> edit) {
     if (depth == path.getNameCount()) {

@@ -89,8 +89,11 @@ final class ProtobufCodec implements Codec {
   }
 
   /**
-   * Rejects a record with too many messages before it is parsed into memory. Returns {@code before}
-   * plus this message and its nested messages.
+   * Counts a message and its nested messages, so that a record with too many is rejected before it
+   * is parsed into memory.
+   *
+   * @param before the number of messages counted so far
+   * @return the new total
    */
   private static int countMessages(Descriptor type, CodedInputStream input, int depth, int before)
       throws IOException {

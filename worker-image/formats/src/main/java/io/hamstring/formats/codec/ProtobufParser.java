@@ -63,8 +63,8 @@ final class ProtobufParser {
     if (isSet(tree.getOptions(), "map_entry")) {
       message.getOptionsBuilder().setMapEntry(true);
     }
-    // Records identify their type by its index among the nested types, so synthetic map entry types
-    // are added afterwards.
+    // Add the declared nested types before the synthetic types of map entries. Records identify
+    // their type by its index, so the declared types must keep their positions.
     for (var type : tree.getNestedTypes()) {
       if (type instanceof MessageElement nested) {
         message.addNestedType(message(nested));

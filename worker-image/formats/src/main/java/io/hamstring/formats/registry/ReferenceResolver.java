@@ -46,8 +46,8 @@ final class ReferenceResolver {
 
   SchemaSource resolve(JsonNode answer) throws RegistryException, InterruptedException {
     var type = answer.path("schemaType").asText(SchemaSource.AVRO);
-    // For Protobuf with mapping v1, use the newest version of a file that is referenced several
-    // times. Existing stages already receive that version's fields.
+    // A Protobuf schema can reference several versions of one file. With mapping v1, use the newest
+    // version, because deployed stages already receive that version's fields.
     takesNewest = mapping == Mapping.V1 && SchemaSource.PROTOBUF.equals(type);
     visit(answer);
     return new SchemaSource(

@@ -90,8 +90,9 @@ public final class RegistryClient {
     var path = "/schemas/ids/" + id;
     var what = "schema with the ID " + id;
     var answer = send(subject == null ? path : path + "?subject=" + encoded(subject), what);
-    // Retry without the subject. It does not exist if subjects are named after record types, or if
-    // a stage forwarded the key from another topic.
+    // Retry without the subject, which is derived from the topic name and may not exist. That
+    // happens if subjects are named after record types, or if a stage forwarded the key from
+    // another topic.
     if (subject != null && (answer.status() == 403 || answer.status() == 404)) {
       answer = send(path, what);
     }

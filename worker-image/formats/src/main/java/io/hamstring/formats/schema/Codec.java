@@ -19,8 +19,8 @@ public interface Codec {
   int MAX_DIGITS = 1000;
 
   /**
-   * The text that {@link #faultOfFirstMapping} returns, in every format, for string keys that keep
-   * their JSON quotes and for null keys that become the text "null".
+   * A result of {@link #faultOfFirstMapping} that all formats share. It means that string keys keep
+   * their JSON quotes, or that null keys become the text "null".
    */
   String QUOTED_KEYS = "has keys that keep the quotes of JSON, or are the text null";
 
