@@ -30,8 +30,8 @@ final class ListenerCheck {
   private static final Pattern ADDRESS = Pattern.compile("(.*://)?(?<host>.+):(?<port>\\d+)");
 
   /**
-   * The client ID of the test request. It ends with an empty line, so that an HTTP server responds
-   * too.
+   * The client ID of the test request. It ends with an empty line, which is how HTTP headers end.
+   * An HTTP server therefore responds instead of waiting for more bytes.
    */
   private static final byte[] CLIENT_ID = "hamstring\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 

@@ -17,14 +17,16 @@ import org.apache.kafka.clients.consumer.Consumer;
 
 /**
  * Reads committed offsets through the consumer, so that the response comes from the member's own
- * group coordinator. Also tracks the leader epochs of these offsets, because the consumer remembers
- * them and then ignores all metadata with a lower epoch.
+ * group coordinator.
+ *
+ * <p>Also tracks the leader epochs of these offsets. The consumer remembers the epoch of each
+ * offset that it reads, and from then on ignores all metadata with a lower epoch.
  */
 final class MemberOffsetReader {
 
   /**
-   * How long the first {@link #poll} of a request waits for the response. It equals the poll
-   * timeout of a busy worker.
+   * How long {@link #poll} waits for the response when it sends a new request. The value equals the
+   * timeout with which a busy worker polls for records.
    */
   private static final Duration FIRST_WAIT = Duration.ofMillis(10);
 

@@ -27,11 +27,14 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads {@link OffsetSnapshot}s. It sends as few requests as possible and all at once, because a
- * takeover waits for the responses, and an admin client has one request in flight per broker.
+ * Reads {@link OffsetSnapshot}s. Thread-safe.
+ *
+ * <p>A worker that takes over a partition has to wait for this read. The reader therefore sends its
+ * requests all at once. It also sends as few as possible, because an admin client has only one
+ * request in flight per broker.
  *
  * <p>A slow leader does not hold up the snapshot. Its request continues, and a later read can use
- * the response. Thread-safe.
+ * the response.
  */
 final class OffsetSnapshotReader {
 
@@ -42,9 +45,10 @@ final class OffsetSnapshotReader {
   private static final Duration ELECTION_WAIT = Duration.ofSeconds(1);
 
   /**
-   * The number of requests that a read sends to each leader. A read waits for the leaders at least
-   * this many times as long as its other requests took, because those can go to different brokers
-   * in parallel.
+   * The number of requests that a read sends to each partition leader. A leader answers them one
+   * after another, whereas the requests for topic metadata and group offsets can run in parallel.
+   * The wait for the leaders is therefore at least this multiple of the time that the parallel
+   * requests took.
    */
   private static final int LEADER_REQUESTS = 3;
 
@@ -151,8 +155,8 @@ final class OffsetSnapshotReader {
   }
 
   /**
-   * Records the duration of a read. A read without partitions is quicker, so it must not shorten
-   * the next timeout.
+   * Updates {@link #lastReadTime}, from which callers derive their next timeout. A read without
+   * partitions is unusually fast, so it can only raise the value.
    */
   private Duration noteReadTime(Set<Partition> partitions, Duration duration) {
     lastReadTime = partitions.isEmpty() ? longer(lastReadTime, duration) : duration;
@@ -192,8 +196,9 @@ final class OffsetSnapshotReader {
   }
 
   /**
-   * Merges both responses. A requested partition that is missing from {@code stable} has its offset
-   * in an open transaction.
+   * Merges the offsets of the requested partitions ({@code stable}) with those of the group's other
+   * partitions. If a requested partition is missing from {@code stable}, its offset is in an open
+   * transaction.
    */
   private static GroupOffsets combine(
       Set<Partition> requested,
@@ -284,9 +289,9 @@ final class OffsetSnapshotReader {
   }
 
   /**
-   * Returns a leader's response, or empty if the request timed out or the topic is missing or not
-   * authorized. A timed-out request stays in {@link #openRequests}, so that the next request gets a
-   * longer timeout.
+   * Returns a leader's response. Empty if the request timed out, the topic is missing, or access to
+   * it is denied. A timed-out request stays in {@link #openRequests}, because the partition's next
+   * request derives a longer timeout from it.
    */
   private Optional<LeaderResponse> take(Partition partition, RangeRequest request) {
     Optional<LeaderResponse> response = Optional.empty();

@@ -82,9 +82,9 @@ public record PartitionHandover(Supplier<Admin> admins, String group, Duration t
   }
 
   /**
-   * Removes the owner of a partition from the group, unless a rebalance is in progress. The removed
-   * worker aborts its transaction and rejoins. By then, Kafka has assigned partitions to the canary
-   * worker.
+   * Removes the owner of a partition from the group, unless a rebalance is in progress. Kafka then
+   * assigns partitions to the canary worker, while the removed worker aborts its transaction and
+   * rejoins.
    */
   public void removeOwnerOf(Partition partition) {
     call(

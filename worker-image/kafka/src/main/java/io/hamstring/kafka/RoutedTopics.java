@@ -126,8 +126,10 @@ final class RoutedTopics {
   }
 
   /**
-   * @param lookUp returns why the topic's partitions are unknown, or nothing if they are known
-   * @param extraTime for slow brokers, which have not responded during the first lookup
+   * Whether {@code lookUp} finds that the topic is missing. If the first lookup times out, it is
+   * repeated for up to {@code extraTime}, because the brokers may be slow.
+   *
+   * @param lookUp looks up the topic's partitions, and returns the failure, or empty on success
    */
   static boolean isMissing(Supplier<Optional<KafkaException>> lookUp, Duration extraTime) {
     var failure = lookUp.get();

@@ -66,9 +66,12 @@ final class TableConsumer {
   private volatile boolean isClosed;
 
   /**
-   * A deserializer that detects metadata updates, which the consumer reports to its deserializers.
-   * After an update, the topic ID is checked, because the consumer would keep its positions in a
-   * recreated topic. It fetches by topic ID, so it cannot reach the new topic without an update.
+   * Detects metadata updates. It is a deserializer because the consumer notifies its deserializers
+   * of these updates.
+   *
+   * <p>After each update, {@code TableConsumer} checks the topic ID, because the consumer would
+   * keep its old positions in a recreated topic. No check is required between updates: the consumer
+   * fetches by topic ID, and learns a new ID only from an update.
    */
   private static final class MetadataWatch extends ByteArrayDeserializer
       implements ClusterResourceListener {
@@ -213,7 +216,7 @@ final class TableConsumer {
     }
   }
 
-  @SuppressWarnings("deprecation") // CloseOptions is missing in older clients.
+  @SuppressWarnings("deprecation") // Older clients have only close(Duration).
   private void disconnect() {
     var closing = consumer;
     consumer = null;

@@ -22,8 +22,9 @@ final class TransactionWrites {
   private long sent;
 
   /**
-   * The first acknowledged record of the most recently acknowledged partition. Further records of
-   * that partition skip the map lookup. Used only by the producer's network thread.
+   * Identifies the partition of the latest acknowledgement, so that consecutive acknowledgements
+   * for one partition update {@link #firstOffsets} only once. Used only by the producer's network
+   * thread.
    */
   private RecordMetadata latest;
 

@@ -167,8 +167,8 @@ public final class CoordinatorRequests {
   }
 
   /**
-   * The leader epochs of these topics. Offline partitions are included, because their epochs also
-   * show that a former leader is stale.
+   * The leader epoch of each partition of these topics. Offline partitions are included: even
+   * without a current leader, a higher epoch shows that a former leader is stale.
    */
   Map<Partition, Integer> latestEpochs(Set<String> topics) {
     var epochs = new HashMap<Partition, Integer>();

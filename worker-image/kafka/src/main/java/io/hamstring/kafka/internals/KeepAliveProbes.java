@@ -44,10 +44,10 @@ public final class KeepAliveProbes implements MetricsReporter {
   private final AtomicReference<Selector> starting = new AtomicReference<>();
 
   /**
-   * Registers a listener for new connections with the client's selector. The selector is found
-   * through the {@code connection-count} metric, which it registers during construction. The
-   * listener is added on a later call, because the selector registers further metrics before it
-   * connects.
+   * Adds a listener for new connections to the client's selector, in two steps. The selector's
+   * constructor registers the {@code connection-count} metric, which leads to the selector. The
+   * listener is added when a later metric is registered and the selector's sensors exist. That
+   * happens before the selector opens its first connection.
    */
   @Override
   public void metricChange(KafkaMetric metric) {
@@ -117,8 +117,8 @@ public final class KeepAliveProbes implements MetricsReporter {
       try {
         socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, INTERVAL_SECONDS);
         socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
-        // Setting the idle time again would send a probe immediately, and use up the probes too
-        // early.
+        // Set the idle time only once per socket. Setting it again would send a probe immediately,
+        // so the kernel would reach its limit of unanswered probes too early.
         if (socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE) != IDLE_SECONDS) {
           socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, IDLE_SECONDS);
         }

@@ -22,7 +22,7 @@ public final class RestartableLoop {
   private static final Logger LOG =
       LoggerFactory.getLogger("io.hamstring.kafka.ExactlyOnceProcessor");
 
-  /** Creates a run with new client IDs. */
+  /** A factory for runs. Each run gets new client IDs. */
   public interface Runs {
     LoopRun next() throws IOException;
   }

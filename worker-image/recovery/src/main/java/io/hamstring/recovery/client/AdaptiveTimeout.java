@@ -8,7 +8,10 @@ import java.time.Duration;
  */
 public final class AdaptiveTimeout {
 
-  /** The default upper limit, which allows for 15 consecutive responses of three seconds each. */
+  /**
+   * The default upper limit. It is long enough for a read that makes 15 requests in sequence to
+   * brokers that take three seconds to respond.
+   */
   public static final Duration MAX = Duration.ofSeconds(45);
 
   private final Duration min;

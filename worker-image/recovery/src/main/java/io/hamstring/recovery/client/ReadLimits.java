@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param leaderWait how long to wait for the partition leaders; extended if all brokers are slow. A
  *     partition whose leader takes longer is omitted from the result, but its request keeps
  *     running.
- * @param maxAge the maximum age of an earlier read's request whose late response this read can use
+ * @param maxAge this read can use the late response to an earlier read's request, if that request
+ *     was sent at most this long ago
  */
 public record ReadLimits(Duration timeout, Duration leaderWait, Duration maxAge) {
 

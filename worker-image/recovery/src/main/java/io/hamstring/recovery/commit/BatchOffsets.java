@@ -47,8 +47,8 @@ record BatchOffsets(AssignedPartitions partitions) {
   }
 
   /**
-   * Whether the batch must be committed in a transaction of its own. This applies to a batch with
-   * dead letters after Kafka has rejected a transaction that contained them.
+   * Whether the batch must be committed in a transaction of its own. This is required if the batch
+   * has dead letters, and its records were in a transaction with dead letters that Kafka rejected.
    */
   boolean needsOwnTransaction(ProcessedBatch batch) {
     long offset = batch.inFlight().firstRecord().offset();

@@ -76,8 +76,8 @@ final class CommitSchedule {
   }
 
   /**
-   * The time until the next commit is due, or 0 if it is due now. If {@code dueAt} is more than one
-   * interval ahead, it has not been initialized, and the result is also 0.
+   * The time until the next commit is due, or 0 if it is due now. Also 0 if {@code dueAt} is more
+   * than one interval ahead, which happens only before {@code dueAt} is first set.
    */
   private long nanosUntilDue(long now) {
     return dueAt - now > interval ? 0 : Math.max(0, dueAt - now);
@@ -132,10 +132,12 @@ final class CommitSchedule {
   }
 
   /**
-   * Schedules the next commit after a transaction has ended. If the transaction committed early,
-   * the interval restarts now. If it was slow, the next commit is still at least half an interval
-   * away. With a backlog, the next commit is a full interval away, because each commit rewrites the
-   * changed state keys.
+   * Schedules the next commit after a transaction has ended. That commit is at most one interval
+   * away, even if this transaction committed early.
+   *
+   * <p>If the transaction committed batches, the next commit is at least half an interval away,
+   * even if this transaction was slow. With a backlog, it is a full interval away, because each
+   * commit writes all changed state keys again.
    */
   void transactionEnded(boolean hasCommittedBatches, long now) {
     lastEndedAt = now;

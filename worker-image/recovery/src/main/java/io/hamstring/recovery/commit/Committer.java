@@ -191,9 +191,9 @@ public final class Committer {
     } else {
       recoveryTracker.fail(failure);
     }
-    // The abort handler may blame a record or a partition. Skip it if the transaction also copied
-    // part of a state store to its changelog, because the copy may have caused the failure. The
-    // retry runs without the copy.
+    // The abort handler may blame a record or a partition for the failure. Skip the handler if the
+    // transaction also copied part of a state store to its changelog, because that copy may be the
+    // real cause. The transaction is retried without the copy.
     afterCommitRetry =
         aborted.changelogs.copied().isEmpty()
             ? () -> abortHandler.transactionAborted(aborted, failure)

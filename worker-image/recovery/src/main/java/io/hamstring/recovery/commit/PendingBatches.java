@@ -151,9 +151,9 @@ public final class PendingBatches {
   }
 
   /**
-   * Whether the aborted batches can be retried with {@code membership}. This requires a different
-   * generation or member ID than in the refused commit, unless none of the batches' partitions is
-   * still assigned.
+   * Whether the aborted batches can be retried with {@code membership}. True if its generation or
+   * member ID has changed since the commit was refused. Also true if the worker has lost all
+   * partitions of those batches.
    */
   boolean mayRetryCommit(GroupMembership membership) {
     if (aborted == null) {

@@ -74,13 +74,14 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
   private Action afterAbort() {
     return switch (commits) {
       case ENDED -> Action.ABORT;
-      // The committed transactions are still open. If the aborted transaction also wrote to this
-      // partition, one marker would end both, so wait. Otherwise a commit marker is safe: had the
-      // aborted transaction reached the partition, its abort marker would have ended the committed
-      // ones.
+      // The committed transactions lack their marker. If the aborted transaction is known to have
+      // records here too, one marker would apply to both, so wait. Otherwise write a commit marker.
+      // This is safe, because the aborted transaction cannot have reached the partition: its abort
+      // marker would have ended the committed transactions too.
       case OPEN -> isAcknowledged ? Action.WAIT : Action.COMMIT;
-      // If the records were acknowledged, the coordinator had to send an abort marker to this
-      // partition, so a second one does no harm. Otherwise either marker could be wrong, so wait.
+      // The state of the committed transactions is unknown. If the partition acknowledged records
+      // of the aborted transaction, the coordinator already had to send it an abort marker, so a
+      // second abort marker does no harm. Otherwise either marker could be wrong, so wait.
       case HIDDEN -> isAcknowledged ? Action.ABORT : Action.WAIT;
     };
   }

@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
 final class TransactionHistory {
 
   /**
-   * The number of commits to remember per partition. A short history suffices, because several
-   * markers in a row are lost only while a stale leader still accepts records.
+   * The number of committed transactions to remember per partition. Each marker also ends all
+   * earlier transactions, so old commits matter only if several markers in a row were lost. That
+   * happens only while a stale leader still accepts records.
    */
   private static final int COMMITS_PER_PARTITION = 64;
 
@@ -41,8 +42,8 @@ final class TransactionHistory {
   private final Map<Partition, LastCommit> lastCommits = new HashMap<>();
 
   /**
-   * The leader epochs as last read between transactions. If a transaction has failed, they were
-   * read before it began.
+   * The most recently read leader epochs. They are updated only between transactions, and not while
+   * a failed transaction is unchecked. They therefore predate that failed transaction.
    */
   private Map<Partition, LeaderEpoch> leaders = Map.of();
 
@@ -225,12 +226,14 @@ final class TransactionHistory {
   }
 
   /**
-   * Whether a marker has ended the offset commits of the failed transaction.
+   * Whether a marker has ended the offset commits of the failed transaction. An offset is stable if
+   * no open transaction contains an offset for its partition.
    *
-   * <p>If the group coordinator acknowledged the offsets, checking one input partition is enough,
-   * because a single marker ends them all. A partition passes the check if its offset is stable. It
-   * also passes if a higher offset is committed, because a later owner starts only from a stable
-   * offset. Without the acknowledgement, the offsets of all input partitions must be stable.
+   * <p>If the group coordinator did not acknowledge the offsets, those of all input partitions must
+   * be stable. If it did, evidence from one partition is enough, because a single marker ends them
+   * all. That partition must have a stable offset, or a committed offset above the failed
+   * transaction's. A higher offset comes from a later owner, which can only have started from a
+   * stable offset.
    */
   private boolean haveFailedOffsetsEnded(GroupOffsets group) {
     if (!failed.areOffsetsAcknowledged) {

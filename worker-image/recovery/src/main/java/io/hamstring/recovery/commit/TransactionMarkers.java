@@ -245,8 +245,8 @@ final class TransactionMarkers {
       if (failure != null) {
         learnOutcome();
       }
-      // Wait for the coordinator to send its markers first. Broker releases and leader epochs that
-      // are read earlier do not prove that no marker was lost.
+      // Wait until the coordinator has sent its markers. Broker releases and leader epochs can rule
+      // out a lost marker only if they are read after that.
       awaitCompletion(isProducerClosed);
       if (mayLoseMarkers()) {
         check(isProducerClosed);
@@ -266,7 +266,8 @@ final class TransactionMarkers {
     var written = admin.written();
     history.failed(
         new TransactionHistory.Failed(written, failure.offsets, failure.areOffsetsAcknowledged));
-    // A commit is sent only after all records were acknowledged.
+    // The producer sends a commit only after all records were acknowledged. A transaction with an
+    // unacknowledged record therefore cannot have been committed.
     if (!failure.mayBeCommitted || written.containsValue(UNACKNOWLEDGED)) {
       outcome = Outcome.ABORTED;
     } else {

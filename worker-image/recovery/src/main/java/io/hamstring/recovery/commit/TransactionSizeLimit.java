@@ -14,8 +14,8 @@ public final class TransactionSizeLimit {
   private static final long MIN_BYTES = 1 << 10;
 
   /**
-   * Under a quota, the target duration of a transaction is the shortest timeout divided by this
-   * value.
+   * Under a quota, a transaction should take at most the timeout divided by this value. The timeout
+   * is the shorter of {@code Timeouts.message} and {@code Timeouts.transactionApi}.
    */
   private static final int TIMEOUT_DIVISOR = 5;
 

@@ -38,7 +38,10 @@ public final class RecoveryTracker {
   private boolean stepPending;
   private long lastRunAt;
 
-  /** Whether the process was frozen since it last lost a producer. */
+  /**
+   * Set when a freeze of the process is detected. The next loss of the producer is then treated as
+   * a transaction timeout, and clears this flag.
+   */
   private boolean wasFrozen;
 
   /** The group removes a member that is frozen for this long, in nanoseconds. */
@@ -160,8 +163,9 @@ public final class RecoveryTracker {
       stepPending = true;
       var recovery = state.recovery();
       if (recovery.cause() != null && recovery.cause() != previousCause) {
-        // Another failure replaces a lost membership as the cause. Record the lost membership as a
-        // finished recovery first, because the operator counts these.
+        // The cause of the ongoing recovery has changed. If the previous cause was a lost
+        // membership, record it as a finished recovery first, because the operator counts lost
+        // memberships.
         if (previousCause == FailureKind.MEMBERSHIP_LOST) {
           metrics.recordRecoveryEnd(previous.orElseThrow().report(context.moment()));
         }

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  * constants apply, the one declared first wins.
  */
 public enum FailureCause {
-  /** Something that the stage calls is unavailable. No attempt is counted. */
+  /**
+   * Something that the stage calls is unavailable. The failure does not count toward the record's
+   * {@code maxAttempts}.
+   */
   OUTAGE,
   /** The stage cannot load its code. The partition is blocked. */
   STAGE,

@@ -131,9 +131,9 @@ public final class FailurePolicy {
   }
 
   /**
-   * Whether a call failed because of an outage. A batch that has grown beyond the configured size
-   * may merely have been too large for the service. Its failure therefore counts as an outage only
-   * if the processor's {@code prepare} fails too.
+   * Whether a call failed because of an outage. If the batch had grown beyond the configured size,
+   * it may merely have been too large for the service. In that case, the failure counts as an
+   * outage only if the processor's readiness check, {@code prepare}, fails too.
    */
   public boolean isOutage(CallOutcome outcome) {
     return outcome.failure() != null
@@ -173,7 +173,7 @@ public final class FailurePolicy {
    * Counts the failure of a single record. With {@code parallelRecords}, a record is retried even
    * before it is first in its partition, so that the retry delays of several records do not add up.
    *
-   * @return whether further attempts cannot change what {@link #decide} will do
+   * @return true if the outcome is final and ready for {@link #decide}, false to retry the record
    */
   private boolean count(PartitionState partition, Call call, InputRecord record, Throwable thrown) {
     var cause = FailureCause.of(thrown, onPoison.rejectDataErrors());
@@ -237,8 +237,8 @@ public final class FailurePolicy {
 
   /**
    * Counts a {@code RecordConflictException}. If attempts remain, delays the partition's next call
-   * and returns true. One attempt count covers a full batch of records at the head of the queue,
-   * because they all wait during each delay.
+   * and returns true. The records at the head of the queue, up to a full batch, share one attempt
+   * counter, because each delay holds back all of them.
    */
   private boolean conflictHasAttemptsLeft(PartitionState partition, InFlightBatch batch) {
     if (partitions.settings.hasKeyLanes()) {
@@ -289,8 +289,8 @@ public final class FailurePolicy {
   private boolean mustGiveUp(
       PartitionState partition, InFlightBatch batch, FailingRecord failing, FailureCause cause) {
     if (cause == FailureCause.CONFLICT && !partitions.settings.hasKeyLanes()) {
-      // Conflicts are counted per batch, so an earlier record may have used up the attempts. Retry
-      // this record once anyway, if maxAttempts allows a retry.
+      // The batch has no attempts left. Its records share one counter, so this record may have
+      // failed only once. Give it a second attempt, unless maxAttempts is 1.
       return failing.attempts() >= Math.min(2, onPoison.maxAttempts());
     }
     boolean isToleranceOver = failing.useTolerance(tolerance, context.nanos());

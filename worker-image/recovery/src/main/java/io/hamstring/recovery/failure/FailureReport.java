@@ -38,8 +38,8 @@ final class FailureReport {
         FailureCause.tryLaterIn(thrown)
             .map(status -> "gets the status " + status + " from a service")
             .orElse(cause == FailureCause.TIMEOUT ? timeout : "fails while no other succeeds");
-    // Any exception from a sidecar's code may be a data error. The worker cannot tell, because it
-    // does not know the exception's base classes.
+    // Treat every exception from a sidecar's code as a possible data error. The worker does not
+    // know the base classes of such an exception, so it cannot classify it.
     boolean mayBeDataError =
         cause == FailureCause.RECORD
             || (thrown instanceof RemoteFailure remote && remote.remoteLocation().isPresent());

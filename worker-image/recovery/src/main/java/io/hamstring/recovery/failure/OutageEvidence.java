@@ -19,10 +19,14 @@ import java.util.TreeMap;
  * <p>A record is proven bad if it fails both before and after another record succeeds. If a record
  * succeeds after exhausting its attempts, there was an outage.
  *
- * <p>The failure before the success can also come from the previous record with the same key, if
- * the exception is the same. Two conditions then apply. First, no other record has started failing
- * since the last success. Second, that success happened within the outage tolerance, or belongs to
- * a later record of the partition.
+ * <p>A record is also proven bad if it fails after the success and all of the following hold:
+ *
+ * <ul>
+ *   <li>The previous record with the same key failed with the same exception before the success.
+ *   <li>No other record has started failing since the last success.
+ *   <li>The last success happened within the outage tolerance, or belongs to a later record of the
+ *       partition.
+ * </ul>
  */
 final class OutageEvidence {
 
@@ -79,9 +83,10 @@ final class OutageEvidence {
   }
 
   /**
-   * Whether a result proves that there is no outage, which it does if it has an output other than a
-   * tombstone. A record without output may not have used the failing service. Such a record
-   * therefore counts only in a stage that never has outputs, and only if it was not rejected.
+   * Whether a result proves that there is no outage. Any output other than a tombstone is proof. A
+   * record without output is normally no proof, because it may have bypassed the failing service.
+   * The exception is a stage that never has outputs: there, any record that was not rejected is
+   * proof.
    */
   private boolean disprovesOutage(CallOutcome.Part part) {
     var outputs = part.result().outputs();

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
  * Reads the end offsets of a lookup table's topic, and detects whether the topic was truncated or
  * recreated. A check blocks on the brokers, so checks run off the loop thread, one at a time.
  *
- * <p>Most checks are a single request for the high watermarks. That request misses a recreated
- * topic with higher offsets, but the table's reader notices the new topic when it fetches up to
- * those offsets.
+ * <p>Most checks are a single request for the high watermarks. Such a check cannot detect a
+ * recreated topic whose offsets are higher than the old topic's. The {@link TableLoader} detects
+ * that case when it fetches the new records.
  */
 final class EndOffsetCheck {
 

@@ -78,7 +78,10 @@ final class HeldInput {
         });
   }
 
-  /** When the oldest record after this poll was fetched; empty if there is none. */
+  /**
+   * When the oldest held record from a poll with a number above {@code poll} was fetched. Empty if
+   * there is no such record.
+   */
   Optional<Moment> oldestAfter(long poll) {
     return held.values().stream()
         .flatMap(fetches -> fetches.stream().filter(fetch -> fetch.poll() > poll).limit(1))

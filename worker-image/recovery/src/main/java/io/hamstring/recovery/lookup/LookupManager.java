@@ -20,9 +20,10 @@ import java.util.function.LongSupplier;
 public final class LookupManager {
 
   /**
-   * Even if the state stores fill the memory that they share with the lookup tables, the tables can
-   * use the limit divided by this value. The stores' limit then shrinks, so that they drop expired
-   * entries or their partitions move to other workers.
+   * The lookup tables and the state stores share {@link #limit} bytes of memory. The tables can
+   * always use {@code limit / OVERDRAFT_DIVISOR} bytes, even if the stores have filled the memory.
+   * The stores then get less memory, so they drop expired entries or their partitions move to other
+   * workers.
    */
   private static final int OVERDRAFT_DIVISOR = 16;
 

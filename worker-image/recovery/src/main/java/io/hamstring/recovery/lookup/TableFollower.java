@@ -17,11 +17,14 @@ import java.util.function.Supplier;
 
 /**
  * Keeps one lookup table up to date, and tracks which input records the table is recent enough for.
- * It runs at most one {@link EndOffsetCheck} and one turn of the {@link TableLoader} at a time,
- * independently of each other. Used by the loop thread only.
+ * Used by the loop thread only.
  *
- * <p>Polls that return input are numbered. Each check reads the table's high watermarks. Once the
- * loader has reached them, the records of all polls before that check are released to the stage.
+ * <p>Two kinds of background task run independently, at most one of each at a time. A
+ * <em>check</em> ({@link EndOffsetCheck}) reads the table's high watermarks. A <em>turn</em> of the
+ * {@link TableLoader} reads the next records into the table.
+ *
+ * <p>Polls that return input are numbered. Once the loader has reached the high watermarks of a
+ * check, the records of all polls before that check are released to the stage.
  */
 final class TableFollower {
 
@@ -46,8 +49,9 @@ final class TableFollower {
   private static final Duration MAX_STANDSTILL = Duration.ofSeconds(30);
 
   /**
-   * Limits the memory of the targets while the loader is blocked, for example by a hanging
-   * transaction. At the limit, checks become less frequent, and each replaces the latest target.
+   * The maximum number of check results in {@link #targets}. They accumulate while the loader is
+   * blocked, for example by a hanging transaction. At the limit, checks become less frequent, and
+   * each new result replaces the latest one.
    */
   private static final int MAX_TARGETS = 1_000;
 
@@ -95,7 +99,7 @@ final class TableFollower {
   record Delay(WaitCause cause, String description) {}
 
   /**
-   * @param onChange runs on the loop thread after each check and each turn
+   * @param onChange runs on the loop thread after each end offset check and each read of the loader
    */
   TableFollower(
       TableSource source, LoopContext context, Consumer<WorkerEvent> events, Runnable onChange) {
@@ -139,7 +143,11 @@ final class TableFollower {
     return progress.isLoaded() ? releasedPoll : -1;
   }
 
-  /** How long until a check is due for the input up to this poll; forever if none is needed. */
+  /**
+   * The time until the next end offset check is due, or {@code Long.MAX_VALUE} if none is needed.
+   *
+   * @param poll the number of the latest poll that returned input
+   */
   long nanosUntilCheck(long poll, long now) {
     boolean isUrgent = needsCheck || (poll > checkedPoll && targets.size() < MAX_TARGETS);
     if (isChecking || isClosed || (!isUrgent && targets.isEmpty())) {
@@ -297,8 +305,9 @@ final class TableFollower {
   }
 
   /**
-   * Requests new high watermarks for all waiting input after a reload or a failure of the loader.
-   * Meanwhile, compaction may have removed a row in favor of a value beyond the earlier targets.
+   * Discards the pending high watermarks and requests new ones, once the loader has finished a load
+   * or recovered from a failure. The old ones are no longer sufficient: while the loader was
+   * behind, compaction may have removed a row whose newer value lies beyond them.
    */
   private void renewTargetsAfterGap(Progress previous, Progress next) {
     boolean hadGap = !previous.isLoaded() || previous.stop() == Stop.FAILED;

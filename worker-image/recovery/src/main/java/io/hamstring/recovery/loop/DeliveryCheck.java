@@ -121,9 +121,9 @@ final class DeliveryCheck {
   }
 
   /**
-   * Returns the log ends that the previous check could not verify. A log end is omitted once the
-   * consumer has read past it. The stage may then have stored a higher offset, which no longer
-   * indicates a truncation.
+   * Returns the log ends that the previous check could not verify, except those that the consumer
+   * has since read past. In those partitions, the stage may have stored an offset above the old log
+   * end, which would be mistaken for a truncation.
    */
   private Map<Partition, LogEnd> earlierLogEnds() {
     var ends = new HashMap<Partition, LogEnd>();

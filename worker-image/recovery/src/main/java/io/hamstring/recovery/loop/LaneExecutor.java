@@ -143,7 +143,10 @@ final class LaneExecutor implements RunningBatches {
     return stoppedEarly && !transactions.isFull();
   }
 
-  /** How long until a call has to start, if none is running. */
+  /**
+   * The time until the next call is due, for example for an incomplete batch, allowing for the rate
+   * limit. Meaningful only while no call is running.
+   */
   long nanosUntilDue(long now) {
     return Math.max(partitions.scheduler.nanosUntilDue(now), rateLimit.nanosUntilAvailable(now));
   }

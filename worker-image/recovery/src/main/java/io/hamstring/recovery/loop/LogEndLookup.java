@@ -38,8 +38,8 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
   private boolean isRepeated;
 
   /**
-   * @param assigned all assigned partitions, because the consumer tracks unstable offsets with each
-   *     request
+   * @param assigned all assigned partitions. Offsets are read for all of them, because each read
+   *     replaces the consumer's list of partitions that wait for a stable offset.
    * @param earlier the log ends that the previous check could not verify
    */
   LogEndLookup(

@@ -59,7 +59,7 @@ final class Poller {
 
   /**
    * @param connectionCheck any request to the brokers; it runs on another thread
-   * @param isBusy whether a call runs, or the next one waits for a commit
+   * @param isBusy whether a stage call is running, or the next call has to wait for a commit
    */
   Poller(
       LoopContext context,
@@ -181,8 +181,8 @@ final class Poller {
     }
   }
 
-  // Polls until records arrive, the timeout expires or an event is posted. {@code hasEvents} covers
-  // events posted before {@code onPost} was set.
+  // Polls until records arrive, the timeout expires or an event is posted to the loop. A new event
+  // wakes the consumer up. If an event is already queued, the poll does not wait.
   private PollResult poll(ConsumerClient consumerClient, Duration timeout) {
     if (partitions.all().stream().anyMatch(partitionState -> partitionState.isPaused())) {
       return pollWithoutWaiting(consumerClient, timeout);

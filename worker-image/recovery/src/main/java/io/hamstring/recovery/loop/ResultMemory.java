@@ -8,9 +8,9 @@ import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.PartitionState;
 
 /**
- * Limits the memory used by call results. Results of parallel records are held until earlier
- * records finish, so each running call reserves the size of recent results. Used by the loop thread
- * only.
+ * Limits the memory used by the results of stage calls. With {@code parallelRecords}, a result
+ * stays in memory until all earlier records have finished. Each running call therefore reserves
+ * memory for its result, estimated from recent results. Used by the loop thread only.
  */
 final class ResultMemory {
 
@@ -59,8 +59,9 @@ final class ResultMemory {
   }
 
   /**
-   * How many calls from the head of the partition's queue can start. Unlimited while the partition
-   * has memory left for results, and otherwise 1, so that the first call can always run.
+   * How many of the partition's queued calls are eligible to start, counted from the oldest.
+   * Unlimited while the partition has memory left for results. Otherwise 1, so that the oldest call
+   * can always run.
    */
   int reach(PartitionState partition) {
     long forWaiting = limit / WAITING_DIVISOR;

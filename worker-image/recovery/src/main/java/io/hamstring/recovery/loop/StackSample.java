@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 record StackSample(String call, Duration age, List<StackTraceElement> stack) {
 
   /**
-   * A call counts as long after this time. With default settings, no status condition reports
-   * missing commits earlier than this.
+   * A call counts as long after this time. With default settings, the stack trace is therefore
+   * available by the time a status condition reports that the stage is not committing.
    */
   static final Duration LONG = Duration.ofSeconds(10);
 

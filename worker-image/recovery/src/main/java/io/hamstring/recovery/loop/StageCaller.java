@@ -103,9 +103,9 @@ record StageCaller(
   }
 
   /**
-   * Whether the attempt failed on a single record that can never be processed, so that the call can
-   * reject the record and continue. Always false for stages that have a look-back or store their
-   * own offsets, because they require a separate batch for each failed record.
+   * Whether processing failed on a single record that can never succeed. The call can then reject
+   * that record and continue. Always false if the stage has a look-back or stores its own offsets,
+   * because such a stage requires a separate batch for each failed record.
    */
   private boolean isRejection(Attempt attempt) {
     return attempt.failedRecords() == 1
@@ -189,9 +189,10 @@ record StageCaller(
   }
 
   /**
-   * Fails the attempt if an output record is too large. The whole batch fails, because its state
-   * includes the changes of all records, and an output for fewer records may fit. Look-back batches
-   * are exempt, because their outputs are never sent.
+   * Returns a failed attempt if an output record is too large, and otherwise {@code attempt}. The
+   * whole batch fails, because its state includes the changes of all records, and because a smaller
+   * batch may produce an output that fits. Look-back batches, which reread committed records, are
+   * exempt, because their outputs are never sent.
    */
   private Attempt withinOutputLimit(Batch batch, Attempt attempt) {
     if (!outputLimit.isExceededBy(attempt.outputBytes())
@@ -239,8 +240,8 @@ record StageCaller(
       parts.add(new CallOutcome.Part(records, earlier.add(last.result()).build(), false));
     } else {
       if (earlier != null) {
-        // Do not mark the earlier records as quick. A quick batch is reprocessed after an abort,
-        // which would also repeat the slow batch that follows it.
+        // Pass isQuick = false, although the earlier batches were fast. After an abort, records
+        // marked as quick are processed again, which would also repeat the slow last batch.
         parts.add(new CallOutcome.Part(earlierRecords, earlier.build(), false));
       }
       if (last.records() > 0) {

@@ -22,9 +22,9 @@ import java.util.Set;
  * It runs inside the consumer's rebalance callback, the last point at which those partitions can be
  * committed. Used by the loop thread only.
  *
- * <p>With {@code parallelRecords}, the worker first processes the records that other keys have
- * overtaken. Lost partitions are never committed. With an eager assignor, all partitions count as
- * revoked.
+ * <p>With {@code parallelRecords}, records finish out of order, so the worker first processes the
+ * unfinished records that precede finished ones. Lost partitions are never committed. With an eager
+ * assignor, all partitions count as revoked.
  */
 public final class Revocation {
 

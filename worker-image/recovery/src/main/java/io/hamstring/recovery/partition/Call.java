@@ -50,8 +50,9 @@ public final class Call {
   long retryAt;
 
   /**
-   * The start time of the latest successful call, as known when this call started. It shows whether
-   * another record succeeded between two failures of this call's record.
+   * The value of {@code OutageEvidence.latestSuccess()} when this call started, which is the start
+   * time of the latest successful call. If this call fails, the value shows whether another record
+   * had succeeded since this call's record first failed.
    */
   public long successBefore;
 

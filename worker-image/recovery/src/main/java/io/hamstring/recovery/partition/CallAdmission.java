@@ -88,9 +88,9 @@ public final class CallAdmission {
   }
 
   /**
-   * Returns how many calls can start without reaching a record that was being processed when the
-   * stage's process crashed. Such a record must run alone, which is only possible once it is at the
-   * head of the queue.
+   * How many queued calls are eligible to start, counted from the oldest. The count stops before
+   * the first record that was being processed when the stage's process crashed. That record must
+   * run alone, so it has to wait until it is first in the queue.
    */
   private int reachBeforeCrash() {
     var crashed = partition.failures().firstCrashed();

@@ -10,7 +10,8 @@ import java.util.List;
  * @param parts the results in order; only the last one can have rejected records
  * @param failure null if nothing was thrown
  * @param failedRecords the number of records after the parts, one of which caused the failure
- * @param processorReady whether the stage's processor could process other batches
+ * @param processorReady false if the failure indicates an outage and the processor's {@code
+ *     prepare} failed too
  * @param lastBatchNanos how long the stage took for the last batch
  */
 public record CallOutcome(

@@ -24,8 +24,8 @@ import java.util.function.ToIntFunction;
 public final class CallScheduler {
 
   /**
-   * The number of threads reserved for partitions without a running call is at most the thread
-   * count divided by this value. One thread can always be reserved.
+   * At most {@code max(1, threads / RESERVE_DIVISOR)} threads are reserved for partitions without a
+   * running call.
    */
   private static final int RESERVE_DIVISOR = 8;
 
@@ -130,9 +130,9 @@ public final class CallScheduler {
   }
 
   /**
-   * Whether the worker has survived an attempt on a record suspected of crashing it, and has yet to
-   * commit that fact. This commit must come first, because until then a crash would count against
-   * the record.
+   * Whether the worker must commit that it is no longer attempting a record suspected of crashing
+   * workers. This is the case after it has survived the attempt. The commit must precede other
+   * work, because until then any crash would be blamed on that record.
    */
   public boolean mustWithdrawAttempt() {
     return suspect != null && suspect.crashTracker.mustWithdrawAttempt();

@@ -50,8 +50,8 @@ public final class CallSize {
   private long ceilingEndsAt;
 
   /**
-   * The duration of the failed call that last capped the size, or 0 if that call cannot have failed
-   * for being too slow.
+   * The duration of the failed call that last capped the size, if slowness may have caused that
+   * failure. Otherwise 0.
    */
   private long slowNanos;
 

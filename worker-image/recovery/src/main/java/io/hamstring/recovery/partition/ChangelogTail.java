@@ -18,7 +18,10 @@ import java.util.Optional;
  */
 public record ChangelogTail(String topicId, long start, long end, long bytes, Copy copy) {
 
-  /** The size of a transaction marker plus the header of the transaction's record batch. */
+  /**
+   * The bytes that each transaction adds to a changelog besides its records: 78 for the transaction
+   * marker, and 61 for the record batch header.
+   */
   public static final int TRANSACTION_BYTES = 78 + 61;
 
   /** The size of a changelog record with its two Hamstring headers, excluding its key and value. */
@@ -27,10 +30,12 @@ public record ChangelogTail(String topicId, long start, long end, long bytes, Co
   private static final byte[] LOWEST_KEY = {};
 
   /**
-   * A copy in progress. Every key below {@code nextKey} has its latest record at or after {@code
-   * start}.
+   * A store copy in progress, which proceeds in key order.
    *
+   * @param start the changelog offset at which the copy begins
    * @param bytesBefore the part of the tail's size that lies before {@code start}
+   * @param nextKey the next key to copy. Every lower key has its latest record at or after {@code
+   *     start}.
    */
   record Copy(long start, long bytesBefore, byte[] nextKey) {}
 

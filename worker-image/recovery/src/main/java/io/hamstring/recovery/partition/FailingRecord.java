@@ -95,10 +95,11 @@ public final class FailingRecord {
   }
 
   /**
-   * Starts the record's outage tolerance period, unless it has already started. Returns whether the
-   * period is over, which requires that an attempt that began after the period has failed too.
-   * Callers use this only for a partition's first record, so that few records are given up in a
-   * long outage.
+   * Starts the record's outage tolerance period on the first call, and returns whether the period
+   * is over. It counts as over once an attempt that began after its end has failed too.
+   *
+   * <p>Call this method only for the first record in a partition's queue. The periods then run one
+   * after another, so that a long outage causes few records to be given up.
    */
   public boolean useTolerance(Duration tolerance, long now) {
     toleratedSince = hasTolerance ? toleratedSince : now;

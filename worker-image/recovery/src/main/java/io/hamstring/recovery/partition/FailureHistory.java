@@ -43,9 +43,9 @@ public final class FailureHistory {
   private static final long NONE = -1;
 
   /**
-   * The latest failure of each record key ({@link Lane}), indexed by offset. An entry remains even
-   * after its record was given up. A key has several entries only while earlier records are being
-   * reprocessed.
+   * The latest failure for each record key ({@link Lane}). The inner map is indexed by the offset
+   * of the failed record, and has several entries only while earlier records are being reprocessed.
+   * An entry remains even after its record was given up.
    */
   public final Map<Lane, NavigableMap<Long, Run>> runs = new HashMap<>();
 
@@ -72,9 +72,9 @@ public final class FailureHistory {
   private boolean awaitsEachCommit;
 
   /**
-   * Kafka has rejected a transaction with dead letters, and this partition's records in it end
-   * before this offset. Below this offset, each batch with dead letters gets a transaction of its
-   * own.
+   * Below this offset, each batch with dead letters gets a transaction of its own. When Kafka
+   * rejects a transaction with dead letters, the offset is set to the end of this partition's
+   * records in that transaction.
    */
   private long refusedEnd = NONE;
 
@@ -99,8 +99,11 @@ public final class FailureHistory {
   }
 
   /**
-   * The latest failure in a run of consecutive failures in one lane. Times are monotonic.
+   * The latest of a series of consecutive failures (a run) among the records of one key. Times are
+   * monotonic.
    *
+   * @param offset the offset of the record that failed
+   * @param since when that record first failed
    * @param runSince when the lane's records started failing with this exception
    * @param isExplained whether an outage is ruled out, because another record succeeded between
    *     this failure and an earlier one in the run
@@ -196,12 +199,11 @@ public final class FailureHistory {
   }
 
   /**
-   * Counts a {@code RecordConflictException} for the batch that begins at {@code offset}. The
-   * records at the head of the queue have one common counter, which restarts when a batch begins
-   * after them.
+   * Counts a {@code RecordConflictException} for the batch that begins at {@code offset}, and
+   * returns the new count. All records up to {@link #conflictEnd} share one counter. A batch that
+   * begins after that offset starts a new counter.
    *
-   * @param lastOffset the last record that the counter covers, if it restarts with this call
-   * @return the value of the counter
+   * @param lastOffset the last offset that a new counter covers
    */
   public int countConflict(long offset, long lastOffset) {
     if (offset > conflictEnd) {

@@ -7,12 +7,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Counts the records that a partition has given up in a row, for {@code onPoison.maxConsecutive}.
- * Each offset is committed with its count. Used by the loop thread only.
+ * Counts the consecutive records of a partition that were given up (dead-lettered or skipped), to
+ * enforce {@code onPoison.maxConsecutive}. The count is committed in the offset metadata. Used by
+ * the loop thread only.
  *
- * <p>A program version that has reached the limit stays at the limit until that same version
- * processes a record successfully. Otherwise, an old worker that gets a partition back from the
- * corrected version during a rollout would give up further records.
+ * <p>The metadata also names the program version that reached the limit. That version stays at the
+ * limit until it processes a record successfully itself. This matters during a rollout, when a
+ * partition can move from the corrected version back to an old worker. The old worker would
+ * otherwise start at zero and give up more records.
  */
 public final class GivenUpSeries {
 
@@ -60,7 +62,10 @@ public final class GivenUpSeries {
     return extendsEarlierSeries;
   }
 
-  /** The series mark to commit with the offset after a batch. */
+  /**
+   * The offset metadata to commit after {@code batch}: the new count of consecutive given-up
+   * records, and the program version that has reached the limit, if any.
+   */
   public SeriesMark markAfter(SeriesMark before, Batch batch, List<RecordFailure> givenUp) {
     int count = counts(before.count(), batch, givenUp).last();
     if (limit > 0 && count >= limit) {
@@ -70,8 +75,8 @@ public final class GivenUpSeries {
   }
 
   /**
-   * Whether a batch without failures would change {@code mark}, by resetting its count or by
-   * clearing this version's reached limit.
+   * Whether a batch without failures would change {@code mark}. It would if the mark has a count
+   * above zero, or says that this program version has reached the limit.
    */
   public boolean isEndedBySuccess(SeriesMark mark) {
     return mark.count() > 0 || isOwn(mark);

@@ -145,8 +145,8 @@ public final class GroupOffset {
   }
 
   /**
-   * Builds an offset to commit at {@code position}. It has the current metadata, with the crash
-   * mark replaced by {@code mark}.
+   * Builds an offset to commit at {@code position}. It has the current metadata, except that {@code
+   * mark} replaces the part from which the next owner detects a crash.
    */
   CommittedOffset with(Position position, CrashMark mark) {
     return new CommittedOffset(position, metadata.with(mark).encoded());
