@@ -11,7 +11,8 @@ final class JpaSession {
 
   /**
    * Detaches all entities from the JPA session. Does nothing if Hibernate has actions queued for
-   * the commit, because it would silently skip the optimistic lock check of a detached entity.
+   * the commit, because Hibernate would silently skip the optimistic lock check of a detached
+   * entity.
    *
    * @param holder an {@link EntityManagerHolder}
    */

@@ -182,8 +182,8 @@ final class SinkTransaction implements OpenTransaction {
   }
 
   /**
-   * Closes the connection if it cannot roll back. Spring enables auto-commit even after a failed
-   * rollback, which would commit the offset.
+   * Rolls back, and closes the connection if the rollback fails. Spring re-enables auto-commit even
+   * after a failed rollback, which would commit the offset that the sink wrote in this transaction.
    */
   private void rollBackOrClose() {
     try {

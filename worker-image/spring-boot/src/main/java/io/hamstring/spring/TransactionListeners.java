@@ -49,8 +49,8 @@ final class TransactionListeners implements TransactionSynchronization {
   }
 
   /**
-   * Records a rollback. If no commit was attempted, the rollback is certain even if the connection
-   * was lost.
+   * Sets the outcome to rolled back in advance. Called only if the transaction cannot have been
+   * committed, so the outcome holds even if the connection is lost.
    */
   void expectRollback() {
     outcome = STATUS_ROLLED_BACK;

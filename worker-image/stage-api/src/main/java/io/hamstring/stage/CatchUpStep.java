@@ -28,7 +28,8 @@ final class CatchUpStep {
   }
 
   /**
-   * @param previous where the previous step stopped, or null; ignored if either side has changed
+   * @param previous where the previous step stopped, or null; ignored if the starting snapshot or
+   *     {@code target} has changed since that step
    */
   StateSnapshot towards(StateSnapshot target, Position previous) {
     boolean resumes =

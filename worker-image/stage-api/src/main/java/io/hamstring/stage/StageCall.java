@@ -95,8 +95,8 @@ final class StageCall {
 
   /**
    * Returns whether a change that is not tied to a record is still accepted, which is the case
-   * until the call has returned. A later change is reported as lost only if no record failed,
-   * because it might belong to a failed record.
+   * until the call has returned. A later change is reported as lost. It is not reported if any
+   * record failed, because the change might belong to that record.
    */
   boolean accepts(String action) {
     var ended = failures;

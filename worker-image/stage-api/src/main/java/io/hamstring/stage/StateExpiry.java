@@ -10,13 +10,16 @@ import java.util.List;
  * entry that has expired for a newer record is still visible to an older one. An entry is therefore
  * retained until the worker has held it for its TTL, or until its memory is required.
  *
- * <p>Record timestamps are evaluated in blocks of {@link #BLOCK} records. An entry can be removed
- * when three quarters of a block are past its expiry. Under memory pressure, three of the last five
- * records suffice. A blocked partition retains its expired entries.
+ * <p>Records are grouped into blocks of {@link #BLOCK} consecutive records. An entry can be removed
+ * when three quarters of a block's records have timestamps past the entry's expiry time. Under
+ * memory pressure, three of the last five records suffice. A blocked partition retains its expired
+ * entries.
  *
- * <p>If a block is more than a year older than the removed entries, records with future timestamps
- * caused the removal. That block is reported as too late, but subsequent blocks are not. A value
- * without a TTL has no timestamp, so a late record can assign it a TTL.
+ * <p>A record is reported as too late if its timestamp is before the expiry time of a removed
+ * entry. If a block is more than a year too late, the removal is attributed to records with wrong,
+ * future timestamps. Only that block is then reported, and subsequent blocks are not.
+ *
+ * <p>A value without a TTL has no timestamp, so even a late record can assign it a TTL.
  *
  * <p>{@code recordTime}, {@code recentTime} and {@code removedUntil} are persisted in the store for
  * the partition's next owner.
@@ -43,14 +46,18 @@ record StateExpiry(
   /** The key under which earlier releases counted the records of the current block. */
   private static final byte[] FORMER_KEY = {'e'};
 
-  /** The base limit on removals per scan, which spreads tombstones over several transactions. */
+  /**
+   * The maximum number of entries that one scan removes, plus one per {@link
+   * #SKIPPED_PER_ADDED_REMOVAL} entries that it skips. The limit spreads the tombstones over
+   * several transactions.
+   */
   private static final int REMOVALS_PER_BLOCK = 8 * BLOCK;
 
   /**
-   * Spaces out expensive scans for expired entries. A scan skips entries that the worker has not
-   * yet held for their TTL, and each 100 skipped entries delay the next scan by a millisecond. In
-   * return, each {@link #SKIPPED_PER_ADDED_REMOVAL} skipped entries allow the scan one more
-   * removal.
+   * Spaces out expensive scans for expired entries. A scan skips the entries that the worker has
+   * not yet held for their TTL. Every 100 skipped entries delay the next scan by one millisecond.
+   * To make up for the delay, a scan that skips entries is allowed to remove more; see {@link
+   * #REMOVALS_PER_BLOCK}.
    */
   private static final int SKIPPED_PER_MILLISECOND_OF_PAUSE = 100;
 
@@ -106,10 +113,10 @@ record StateExpiry(
   }
 
   /**
-   * Lowers {@code removedUntil} to the latest block's time if it is more than a year ahead of that
-   * time. This happens after a burst of records with far-future timestamps. Only one block of
-   * records is then reported as too late, instead of all later ones. A block dated 1970 is ignored,
-   * because its own timestamps are wrong.
+   * Lowers {@code removedUntil} to {@code recordTime} if it is more than a year ahead, which
+   * happens after a burst of records with far-future timestamps. Otherwise, all later records would
+   * be reported as too late. A {@code recordTime} in 1970 is ignored, because such timestamps are
+   * themselves wrong.
    */
   private StateExpiry withoutFutureRemovals() {
     return recordTime > YEAR && removedUntil - recordTime > YEAR
@@ -141,9 +148,13 @@ record StateExpiry(
 
   /**
    * Removes expired entries to free {@code bytes} for a record that cannot otherwise be processed.
-   * This cannot wait for a full block of timestamps. An entry therefore also counts as expired if
-   * most of the last five records are past its expiry. It also does if this record is past its
-   * expiry and the worker has held the entry for its TTL.
+   * The record cannot wait for a full block of timestamps, so an entry is also removed in these
+   * cases:
+   *
+   * <ul>
+   *   <li>Most of the last five records are past the entry's expiry time.
+   *   <li>This record is past the expiry time, and the worker has held the entry for its TTL.
+   * </ul>
    *
    * @param timestamp the record's timestamp, or -1 if the record belongs to another store
    */
@@ -161,9 +172,9 @@ record StateExpiry(
   }
 
   /**
-   * Returns the oldest expired entries that a restore must drop to free {@code bytes}. Their keys
-   * stay in memory until the tombstones are written, and do not count as freed. A running store
-   * would remove the same entries for a blocked partition.
+   * Returns the oldest expired entries that a restore must drop to free {@code bytes}. Expiry is
+   * decided by the same rule as when a partition is blocked on memory. The entries' keys do not
+   * count as freed, because they stay in memory until their tombstones are written.
    */
   List<StateEntry> oldestExpired(StateSnapshot store, long bytes) {
     long agreed = Math.max(recordTime, recentTime);

@@ -119,8 +119,8 @@ public final class StateSnapshot {
       entries.add(entry);
       totals = totals.plus(entry, 1);
     }
-    // Build the expiry tree first, because the changelog is almost in order of expiry and building
-    // the key tree reorders the list.
+    // Build the expiry tree first, while the list is still in changelog order. That is almost the
+    // order of expiry, so sorting is fast. Building the key tree reorders the list.
     var byExpiry =
         ImmutableTree.of(
             StateEntry.BY_EXPIRY,
@@ -181,8 +181,8 @@ public final class StateSnapshot {
   }
 
   /**
-   * Returns the snapshot that results from writing the tombstones of all packed entries. A stage
-   * can use only a snapshot without packed entries.
+   * Returns the snapshot as it will be once the tombstones are written for all entries that {@link
+   * #packExpired} dropped. A stage can use only a snapshot with no such tombstones pending.
    */
   public StateSnapshot withoutPackedEntries() {
     var rest = this;
@@ -342,7 +342,8 @@ public final class StateSnapshot {
     if (old != null && Arrays.equals(old.value(), written.value())) {
       return this;
     }
-    // Reuse the old key array, so that the garbage collector does not have to copy a new one.
+    // Reuse the old key array. The new array then becomes garbage immediately, and the garbage
+    // collector never has to copy it.
     var entry = old == null ? written : written.withKey(old.key());
     var expiring = old != null && old.expires() ? byExpiry.without(old) : byExpiry;
     var rest = old == null ? totals : totals.plus(old, -1);

@@ -50,7 +50,10 @@ final class TreeNode<E> {
     this.first = index == 0 ? firstOf(0) : original.first;
   }
 
-  /** Builds a parent with as few leaves as possible, or an empty leaf if there are no elements. */
+  /**
+   * Distributes the elements over as few leaves as possible, and returns the parent of those
+   * leaves. Returns an empty leaf if there are no elements.
+   */
   static <E> TreeNode<E> ofSorted(List<E> elements, int maxSlots, TreeOrder<E> order) {
     return elements.isEmpty()
         ? ranked(new Object[0], 0, order)

@@ -6,8 +6,9 @@ import java.time.Duration;
 public enum Intake {
   ALL,
   /**
-   * Only records that later records of their partition have overtaken. A worker that is about to
-   * leave processes these, because it could not otherwise commit the results of the later records.
+   * Only unprocessed records that precede an already started record of their partition. Offsets are
+   * committed in order, so a worker that is about to leave must fill these gaps to commit the
+   * results of the later records.
    */
   GAPS,
   NONE;

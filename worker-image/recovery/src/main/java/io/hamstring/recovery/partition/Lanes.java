@@ -17,16 +17,16 @@ import java.util.Set;
  * partition, or one key with {@code parallelRecords}, and runs one call at a time in record order.
  * Used by the loop thread only.
  *
- * <p>When a partition is reprocessed, all its calls are dropped, because each key's later records
- * must be processed again after the earlier ones. After an outage there is one call at a time until
- * one succeeds, so that the service does not get all waiting calls at once.
+ * <p>When records must be reprocessed, all calls of the partition are dropped: their outcomes are
+ * discarded. This keeps each key's records in order. After an outage, only one call runs at a time
+ * until a call succeeds, so that the service does not get all waiting calls at once.
  */
 final class Lanes {
 
   /**
-   * The lower bound for {@link #maxFailing}. With a lower limit, a few consecutive poison records
-   * would stop all later records. The worker could then not rule out an outage, because that
-   * requires another record to succeed.
+   * The lower bound for {@link #maxFailing}. The worker rules out an outage only when another
+   * record succeeds. With a lower limit, a few consecutive poison records would keep any other
+   * record from starting.
    */
   private static final int MIN_FAILING_LIMIT = 16;
 
@@ -197,8 +197,8 @@ final class Lanes {
     call.outcome = outcome;
     call.outcomeBytes = bytes;
     outcomeBytes += bytes;
-    // Track the calls that may indicate an outage. A failed call that is not the first is excluded,
-    // because it only finishes here if its record is known to be at fault.
+    // Only a failure of the first call can indicate an outage. A later failed call is passed to
+    // this method only if its record is known to be at fault.
     if (call.hasResult() || !isFirst(call)) {
       failing.remove(call);
     } else {
@@ -279,8 +279,8 @@ final class Lanes {
   }
 
   /**
-   * Drops all calls, because each lane's later records must be processed again after the
-   * reprocessed ones.
+   * Discards all calls and their outcomes, and asks the running calls to stop. Calls for later
+   * records are discarded too, so that each lane is reprocessed in order.
    */
   void dropAll() {
     askToStop();

@@ -76,8 +76,9 @@ final class OrderedOutcomes {
   }
 
   /**
-   * Passes the outcome of the first queued records to {@code handler}, part by part. Stops if the
-   * handler leaves the records of a part in the queue.
+   * Passes the outcome of the first queued records to {@code handler}, one {@link CallOutcome.Part}
+   * at a time, followed by the failure if there is one. Stops if the handler does not remove a
+   * part's records from the queue.
    */
   private void accept(
       Call first, CallOutcome outcome, long startedAt, OutcomeHandler handler, long now) {

@@ -24,10 +24,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Applies the decisions of {@link StartOffsetPolicy} to the consumer and the partitions. A
- * partition is blocked until the member's coordinator has confirmed its offset, and if its log
- * seems too short or too old, until other brokers have verified the log end. Used by the loop
- * thread only.
+ * Applies the decisions of {@link StartOffsetPolicy} to the consumer and the partitions. Used by
+ * the loop thread only.
+ *
+ * <p>A new partition is blocked until this member's group coordinator has confirmed its committed
+ * offset. A partition is also blocked if the reported log end or leader epoch is lower than
+ * expected, until other brokers have verified the log end.
  */
 final class PartitionSeeker {
 
@@ -62,8 +64,9 @@ final class PartitionSeeker {
   private final Map<PartitionState, Boolean> ignoredLeaders = new HashMap<>();
 
   /**
-   * New partitions whose confirmed position the consumer is checking for a truncation. Parking
-   * restarts that check, so a slow leader that misses a read must not cause it.
+   * New partitions whose confirmed position the consumer is checking for a truncation. They are not
+   * passed to {@link #park} merely because a slow leader missed an offset request, since that would
+   * restart the check.
    */
   private final Set<PartitionState> validating = new HashSet<>();
 
@@ -110,9 +113,10 @@ final class PartitionSeeker {
   }
 
   /**
-   * Whether the consumer must be replaced, because it ignores a partition's leader after seeing a
-   * higher leader epoch. If that epoch came from the committed offset, the result is false until
-   * this worker has committed again, because a new consumer would read the same epoch.
+   * Whether the consumer must be replaced. A consumer ignores a partition's leader after seeing a
+   * higher leader epoch. If the higher epoch came from the committed offset, a new consumer would
+   * read it again. In that case, the replacement waits until this worker has committed a new
+   * offset.
    */
   boolean mustReplaceConsumer() {
     ignoredLeaders.keySet().removeIf(state -> !partitions.all().contains(state));
@@ -125,8 +129,8 @@ final class PartitionSeeker {
   }
 
   /**
-   * Records that the consumer's position is out of range. Returns true if this is new information,
-   * which the responses to earlier offset requests do not cover.
+   * Records that the consumer's position is out of range. Returns true if {@code offset} was newly
+   * recorded, in which case the responses to earlier offset requests are outdated.
    */
   boolean positionLost(ConsumerClient consumer, PartitionState state, long offset) {
     if (foreignEpochs.remove(state) && offset < state.position().offset()) {
@@ -172,7 +176,8 @@ final class PartitionSeeker {
   /**
    * Starts the new partitions whose offsets the member's coordinator confirms.
    *
-   * @param mustPark whether to park the partitions that still have no response
+   * @param mustPark whether to pause the partitions that still have no response at a placeholder
+   *     position; see {@link #park}
    * @return the descriptions of lost records; empty if the coordinator has not responded
    */
   Optional<List<String>> startConfirmed(
@@ -204,9 +209,10 @@ final class PartitionSeeker {
   }
 
   /**
-   * Whether the consumer's polls may request the committed offsets of other partitions than the
-   * {@link OffsetConfirmation} does. A classic consumer keeps only one such request. The two
-   * requests then displace each other until {@link #park} has given the partitions a position.
+   * Whether the consumer's polls and the {@link OffsetConfirmation} may request committed offsets
+   * for different sets of partitions. A consumer with the classic group protocol keeps only one
+   * such request pending, so each request replaces the other. This continues until {@link #park}
+   * gives the partitions a position, after which the polls stop requesting their offsets.
    */
   boolean competesWithPolls(OffsetSnapshot snapshot) {
     return partitions.all().stream()
@@ -265,8 +271,8 @@ final class PartitionSeeker {
   }
 
   /**
-   * Collects what the worker knows about a partition. An out-of-range report for a parked partition
-   * is ignored, because its position is only a placeholder.
+   * Collects what the worker knows about a partition. An out-of-range report is ignored while the
+   * partition is waiting, because its position is then only the placeholder set by {@link #park}.
    */
   private StartOffsetPolicy.LocalView localView(PartitionState state, OffsetSnapshot snapshot) {
     var topic = state.partition.topic();
@@ -308,7 +314,8 @@ final class PartitionSeeker {
       return Optional.empty();
     }
     long reported = outOfRange.getOrDefault(state, Long.MAX_VALUE);
-    // Fetched records may have been dropped during the verification.
+    // The partition's position can be below the reported offset, because fetched records may have
+    // been dropped while the log end was being verified.
     long lost = isSuspect ? Math.min(reported, state.position().offset()) : reported;
     var verified = withVerifiedEnd(state, Position.at(lost), response);
     if (verified.isEmpty()) {
@@ -371,8 +378,9 @@ final class PartitionSeeker {
   }
 
   /**
-   * Pauses immediately, because the next poll can come before the pauses are updated. A second
-   * pause could make the consumer forget the partition's position.
+   * Pauses the partition immediately, because the next poll can come before the regular update of
+   * paused partitions. Skips a partition that is already paused, because pausing it twice could
+   * make the consumer forget its position.
    */
   private static void pause(ConsumerClient consumer, PartitionState state) {
     if (!state.isPaused()) {

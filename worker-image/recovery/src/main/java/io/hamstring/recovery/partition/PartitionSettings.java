@@ -47,8 +47,8 @@ public record PartitionSettings(
         new BatchLimits(processor.batchSize().orElse(null), processor.batchTimeout().orElse(null));
     var batch = settings.effectiveBatchLimits(stageLimits);
     boolean hasStageLimits = stageLimits.size() != null || stageLimits.timeout() != null;
-    // With group commit, batches do not need to fill up, so they wait only if the user has
-    // configured a timeout.
+    // With group commit, several batches share a transaction, so small batches are cheap. A batch
+    // then waits for more records only if the user has configured a timeout.
     boolean hasOwnTimeout =
         !batch.timeout().isZero()
             && !batch.timeout().equals(BatchSettings.DEFAULT_LIMITS.timeout());

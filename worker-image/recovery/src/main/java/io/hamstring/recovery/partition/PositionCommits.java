@@ -21,8 +21,8 @@ public final class PositionCommits {
   private final CrashTracker crashTracker;
 
   /**
-   * Whether the offset must be recommitted, to keep it from expiring or to accompany part of a
-   * store copy.
+   * Whether the unchanged offset must be committed again. This keeps it from expiring, and is also
+   * required in a transaction that writes part of a full copy of the store to the changelog.
    */
   private boolean refreshDue;
 
@@ -41,8 +41,10 @@ public final class PositionCommits {
   }
 
   /**
-   * Notes whether there are records to fetch when the partition resumes at its committed offset.
-   * The readable records of the log end before {@code end}.
+   * Called when the partition resumes at its committed offset. Notes whether there are records to
+   * fetch.
+   *
+   * @param end the offset after the last readable record of the log
    */
   void continueUpTo(long end) {
     startNotCommitted = end > offset.committed().offset();
@@ -94,8 +96,9 @@ public final class PositionCommits {
   }
 
   /**
-   * Whether the worker has survived an attempt on a record suspected of crashing it, and has yet to
-   * commit that fact. This commit must precede the record's output, whose write can fail for other
+   * Whether the worker must commit that it survived processing a record suspected of crashing it.
+   * Until then, the offset metadata marks the record as being attempted; see {@link CrashTracker}.
+   * This commit must precede the record's output, because writing the output can fail for unrelated
    * reasons.
    */
   public boolean mustWithdrawAttempt() {
@@ -225,8 +228,8 @@ public final class PositionCommits {
   }
 
   /**
-   * The key at which the next part of a store copy begins, if a copy is due and the partition can
-   * write it.
+   * The key at which to continue writing a full copy of the store to the changelog. Empty if no
+   * copy is due, or the partition cannot write one now.
    */
   public Optional<byte[]> nextKeyToCopy(CopyLimits limits) {
     return partition.checkpoint.nextKeyToCopy(limits).filter(key -> mayCopy());
@@ -239,7 +242,7 @@ public final class PositionCommits {
         && partition.intake() == Intake.ALL;
   }
 
-  /** Whether a worker crash would now count against the partition's next record. */
+  /** Whether a worker crash at this moment would be blamed on the partition's next record. */
   public boolean isAttempting() {
     return crashTracker.isAttempting();
   }

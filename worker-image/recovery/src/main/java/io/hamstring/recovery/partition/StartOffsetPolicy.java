@@ -48,7 +48,8 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
   StartDecision decide(Partition partition, OffsetSnapshot snapshot, LocalView local) {
     var committed = snapshot.committed().get(partition);
     var topic = snapshot.topic(partition.topic());
-    // Deleting a topic also deletes its committed offsets.
+    // Deleting a topic also deletes its committed offsets, so a recreated topic may have none. In
+    // that case, compare the topic ID with the first ID that this worker saw.
     boolean isRecreated =
         committed == null
             ? local.formerOffset().isEmpty()
@@ -68,10 +69,10 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
   }
 
   /**
-   * Returns the partitions whose committed offsets determine where {@code partition} starts.
-   * Besides the partition itself, this can include partition 0 of the topic. A reset policy other
-   * than {@code earliest} skips existing records only if the group has no offsets for the topic,
-   * and partition 0 is used to confirm that.
+   * Returns the partitions whose committed offsets determine where {@code partition} starts: the
+   * partition itself, and sometimes partition 0 of the topic. A reset policy other than {@code
+   * earliest} skips existing records, but only if the group has no offsets for the topic. If the
+   * snapshot shows no such offsets, partition 0 is included to confirm that there are none.
    */
   Set<Partition> dependsOn(Partition partition, OffsetSnapshot snapshot) {
     boolean maySkipRecords =

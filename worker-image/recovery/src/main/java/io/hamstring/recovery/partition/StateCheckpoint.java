@@ -133,8 +133,9 @@ public final class StateCheckpoint {
     var metadata = OffsetMetadata.parse(committed.metadata());
     if (!metadata.isOfAnotherTopic(snapshot.clusterId(), topic.id())) {
       found = FoundState.of(committed.position().offset(), committed.metadata());
-      // The metadata shows that an earlier owner found no committed offset. Keep that fact in this
-      // worker's commits, in case it too loses the partition before reading the changelog.
+      // A negative offset means that an earlier owner found no committed offset. Repeat that marker
+      // in this worker's commits, in case this worker also loses the partition before reading the
+      // changelog.
       isInDoubt |= found.offset() < 0;
       unprovenWriter = ReplayMetadata.unprovenWriterIn(committed.metadata());
       long afterPoison =
@@ -242,8 +243,8 @@ public final class StateCheckpoint {
   }
 
   /**
-   * Forgets the changelog's content and copy after a truncation, so that the changelog is reread
-   * and rewritten.
+   * Forgets everything known about the changelog after a truncation, so that the changelog is
+   * reread and rewritten.
    */
   void truncated() {
     stopLogging();
@@ -279,8 +280,8 @@ public final class StateCheckpoint {
   }
 
   /**
-   * Updates the tail with a transaction's write. Returns whether the start offset for a restore has
-   * changed.
+   * Adds a transaction's write to {@link #tail}, the part of the changelog that a restore would
+   * read. Returns whether the offset at which a restore starts has changed.
    */
   boolean grown(ChangelogWrite write, boolean isCommitted) {
     if (tail == null) {
@@ -295,7 +296,10 @@ public final class StateCheckpoint {
     return tail.start() != before;
   }
 
-  /** The key at which the next part of a store copy begins, if a copy is due or in progress. */
+  /**
+   * The key at which to continue writing a full copy of the store to the changelog. Empty unless a
+   * copy is due or in progress.
+   */
   Optional<byte[]> nextKeyToCopy(CopyLimits limits) {
     return caughtUp && logged != null ? tail.nextKeyToCopy(logged, limits) : Optional.empty();
   }
@@ -335,9 +339,9 @@ public final class StateCheckpoint {
   }
 
   /**
-   * Returns the state whose checksum is stored in an offset-only commit. After a restore, the
-   * changelog can still contain expired entries that the committed state lacks. In that case the
-   * result is the changelog's content, with only the tombstones written so far applied.
+   * Returns the state whose checksum is stored in an offset-only commit. A restore can drop expired
+   * entries from memory, whose tombstones are then written over several transactions. Until all are
+   * written, this method returns the changelog's content instead of the committed state.
    *
    * @param isUpdated whether the commit includes the update from {@link #stepTo}
    */

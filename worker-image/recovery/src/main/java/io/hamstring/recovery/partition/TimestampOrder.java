@@ -142,9 +142,9 @@ final class TimestampOrder {
     long limit = Long.MAX_VALUE;
     for (var each : partitions) {
       boolean isLong = each.load().queued() >= MAX_PASSED_RECORDS;
-      // End the batch before it overtakes too many records of another partition. Partitions whose
-      // first record is older than the chosen one are ignored, because the time limit for waiting
-      // on them has expired.
+      // End the batch before it overtakes too many records of another partition. Ignore partitions
+      // with an older first record than the chosen partition's. The chosen partition goes ahead of
+      // them only after a time limit has expired.
       if (each != chosen
           && each.load().queued() > 0
           && (isLong || hasMoreToFetch(each))

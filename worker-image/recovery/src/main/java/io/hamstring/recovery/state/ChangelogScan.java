@@ -12,15 +12,16 @@ import java.util.Optional;
 
 /**
  * Reads one changelog partition over several {@link RestoreTurn}s. The scan keeps its position
- * between turns, even after a failure.
+ * between turns, even after a failure. It reads up to the high watermark rather than the last
+ * stable offset, because an open transaction can hide committed changes.
  *
- * <p>It reads up to the high watermark rather than the last stable offset, because an open
- * transaction can hide committed changes. If memory runs out, the scan continues with half of the
- * keys and reads the others in another pass. It can temporarily exceed the state memory limit by an
- * eighth. For expired entries that do not fit, only the keys are kept.
+ * <p>The scan can temporarily exceed the state memory limit by an eighth. If memory still runs out,
+ * it continues with half of the keys, and rereads the changelog for the others in another pass. For
+ * expired entries that do not fit, only the keys are kept.
  *
  * <p>The scan starts at the last full copy of the store, if the offset metadata refers to one. If
- * the checksum does not match, it restarts at offset 0, so a mismatch is always based on all keys.
+ * the result does not match the committed checksum, the scan restarts at offset 0. A mismatch is
+ * therefore reported only after the whole changelog was read.
  */
 final class ChangelogScan {
 
@@ -73,7 +74,7 @@ final class ChangelogScan {
   /** The changelog was truncated: it ends before {@link #knownEnd}. */
   record Truncated() implements Outcome {}
 
-  /** The changelog seems too short, and its current leader has not confirmed that. */
+  /** The changelog seems too short, but its current leader has not confirmed the log end. */
   record Unverified(long end) implements Outcome {}
 
   /** The scan requires another turn, and no problem is known. */
@@ -168,9 +169,9 @@ final class ChangelogScan {
   }
 
   /**
-   * Whether the read may have missed records. If the offset metadata has a state checksum, this
-   * means that the content does not match it. Otherwise, it means that the offset is above 0 or a
-   * replay request has decided on the state.
+   * Whether the read may have missed records. If the offset metadata has a state checksum, returns
+   * true if the content does not match the checksum. Without a checksum, returns true if the
+   * committed offset is above 0, or if a replay request specifies what to do with the state.
    */
   boolean mayBeIncomplete(Finished read) {
     var mark = request.found.anyMark();

@@ -8,8 +8,8 @@ import io.hamstring.recovery.partition.StateCheckpoint;
  * The committed state of a partition that is no longer assigned. The worker reuses the state if it
  * gets the partition back at the same offset.
  *
- * @param changelog the changelog's tail if the changelog contains exactly this state, otherwise
- *     null
+ * @param changelog the part of the changelog that a restore would read; null unless the changelog
+ *     contains exactly this state
  * @param since when the partition was lost, on the monotonic clock
  */
 record KeptState(Object state, String topicId, long offset, ChangelogTail changelog, long since) {

@@ -12,8 +12,8 @@ import io.hamstring.stage.StateSnapshot;
 record MemoryShortage(long bytes, boolean isUrgent) {
 
   /**
-   * The worker tries to keep the state memory limit divided by this value free. It removes expired
-   * entries early to do so, so that partitions do not block on memory.
+   * The worker tries to keep 1/16 of the state memory limit free by removing expired entries early,
+   * so that partitions do not block on memory.
    */
   private static final int RESERVE_DIVISOR = 16;
 

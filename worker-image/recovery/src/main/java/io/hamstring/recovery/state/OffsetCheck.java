@@ -29,8 +29,8 @@ final class OffsetCheck {
   private final AdaptiveTimeout confirmationTimeout = new AdaptiveTimeout(MIN_TIMEOUT);
 
   /**
-   * The changelog tail as this worker knew it when the truncation was suspected. Null while no
-   * check is pending.
+   * The extent of the changelog as this worker knew it when it suspected the truncation. Null while
+   * no check is pending.
    */
   private ChangelogTail truncated;
 
@@ -75,8 +75,9 @@ final class OffsetCheck {
       return;
     }
     if (!truncated.equals(partition.checkpoint.tail().orElse(null))) {
-      // The changelog tail has changed since the check was requested. A write to the changelog
-      // reveals a truncation by itself, so cancel the check.
+      // The changelog's known extent has changed since the check was requested, so cancel the
+      // check. A write detects a truncation by itself, because it gets a lower offset than
+      // expected.
       truncated = null;
     } else if (!Objects.equals(own, partition.offset.committed())) {
       // The worker has committed an offset since the check was requested, so Kafka's offset matches

@@ -123,8 +123,8 @@ final class PartitionChangelog {
   }
 
   boolean isDue(long now) {
-    // Do not start a read while a transaction is writing, because the content would be outdated
-    // afterwards.
+    // Do not read the changelog's content while an open transaction writes to it, because the
+    // commit would make that content outdated.
     boolean isChanging = checkpoint.logged().isEmpty() && checkpoint.isWriting();
     return !partition.isNew() && now - nextRequestAt >= 0 && !isChanging;
   }
@@ -135,9 +135,9 @@ final class PartitionChangelog {
 
   /** The scan in progress, or a new one. */
   ChangelogScan scan() {
-    // Trust the changelog tail from an earlier assignment only if the offset metadata has a state
-    // checksum. Nothing else proves that no other owner has written to the changelog in the
-    // meantime.
+    // Reuse what an earlier assignment knew about the changelog only if the offset metadata has a
+    // state checksum. Without the checksum, another owner may have written to the changelog
+    // unnoticed.
     var unchanged = checkpoint.foundState().mark().flatMap(mark -> restorer.kept());
     var known = checkpoint.tail().or(() -> unchanged.map(KeptState::changelog));
     var request =
@@ -223,8 +223,9 @@ final class PartitionChangelog {
   }
 
   /**
-   * Reports a read that did not finish in its turn. A read that is making progress continues
-   * without backoff, because a quota delays all partitions alike.
+   * Reports a read that did not finish in its restore turn. Backs off only if the read neither
+   * advanced nor was throttled. A throttled read continues immediately, because a quota delays all
+   * partitions alike.
    */
   private void unfinished(ChangelogScan.Unfinished turn, long now) {
     if (turn.isThrottled()) {
@@ -385,7 +386,10 @@ final class PartitionChangelog {
     return stopsPartition;
   }
 
-  /** The tail of the changelog if it has exactly the committed state, otherwise null. */
+  /**
+   * The part of the changelog that a restore would read; null unless the changelog contains exactly
+   * the committed state.
+   */
   ChangelogTail tailIfUpToDate() {
     boolean isUpToDate = checkpoint.logged().orElse(null) == checkpoint.committedState();
     return isUpToDate ? checkpoint.tail().orElse(null) : null;

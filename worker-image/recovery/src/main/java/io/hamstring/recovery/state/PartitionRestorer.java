@@ -89,8 +89,8 @@ final class PartitionRestorer {
 
   /**
    * Prepares for reading the changelog. If the group had no committed offset and {@link
-   * #onMismatch} is {@code KEEP}, this fact is stored in the offset metadata, so that the next
-   * owner sees it too.
+   * #onMismatch} is {@code KEEP}, later commits record in their metadata that the offset was
+   * missing. The partition's next owner could not tell otherwise.
    */
   void beforeRead() {
     if (onMismatch == StateDecision.KEEP && partition.checkpoint.foundState().offset() < 0) {

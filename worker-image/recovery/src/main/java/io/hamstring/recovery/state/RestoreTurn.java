@@ -23,8 +23,8 @@ import java.util.TreeSet;
 final class RestoreTurn {
 
   /**
-   * A scan that runs alone can temporarily exceed the memory budget by the budget divided by this
-   * value. The extra memory holds entries that later tombstones delete.
+   * A scan that runs alone can temporarily exceed the memory budget by 1/8. The extra memory holds
+   * entries that later tombstones delete.
    */
   private static final int SPARE_DIVISOR = 8;
 
@@ -96,8 +96,9 @@ final class RestoreTurn {
   }
 
   /**
-   * Checks whether the known changelogs were truncated. A leader that does not respond proves
-   * nothing, and the next write or check tries again.
+   * Checks for truncations of the changelogs that are not reread because their content is already
+   * known. If a leader does not respond, no truncation is assumed, and the next write or check
+   * tries again.
    */
   private void findTruncations(ChangelogReader reader) {
     var known = new TreeSet<>(outcomes.keySet());

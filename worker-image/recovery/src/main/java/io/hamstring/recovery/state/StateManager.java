@@ -41,9 +41,9 @@ public final class StateManager {
   private static final Duration KEEP_TIME = Duration.ofMinutes(2);
 
   /**
-   * How long a partition that is blocked on memory waits before it is retried although no memory
-   * was freed. The retry can succeed because a changelog's size is only estimated, and entries in a
-   * full store may have expired.
+   * How often a partition that is blocked on memory is retried even if no memory was freed. A retry
+   * can succeed because a changelog's size is only an estimate, and because entries in a full store
+   * may have expired.
    */
   private static final Duration MEMORY_RETRY_DELAY = Duration.ofMinutes(1);
 

@@ -5,7 +5,8 @@ import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.stage.StateSnapshot;
 
 /**
- * A changelog that is not known to contain the state at the offset where its partition resumes.
+ * Describes a changelog whose content cannot be verified as the state at the offset where its
+ * partition resumes.
  *
  * @param offset where the partition resumes
  * @param logged the content of the changelog

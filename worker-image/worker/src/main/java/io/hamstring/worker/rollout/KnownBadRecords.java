@@ -35,9 +35,9 @@ final class KnownBadRecords {
   }
 
   /**
-   * Starts a range in each partition where this worker is blocked on the same record as the proven
-   * version. Without a dead-letter topic, skipped records are lost, so unproven code gets a range
-   * of only the blocking record.
+   * Marks a range of offsets as bad in each partition where this worker is blocked on the same
+   * record as the proven version. If the code is unproven and the stage has no dead-letter topic,
+   * the range contains only the blocking record, because skipped records would be lost.
    *
    * @param blockedRecords the IDs of the records that block the proven workers
    * @param runsProvenCode whether only {@code onPoison} differs from the proven version

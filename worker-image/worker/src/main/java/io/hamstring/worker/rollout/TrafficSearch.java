@@ -28,9 +28,9 @@ final class TrafficSearch {
   private static final Duration QUIET_TIME = Duration.ofSeconds(7);
 
   /**
-   * The number of partition handovers after which each further one waits for {@link
-   * #SLOW_HANDOVER_DELAY}. One handover may not be enough, because the assignor decides which
-   * member gets the partition.
+   * How many times the worker takes over a partition before it slows down to one handover per
+   * {@link #SLOW_HANDOVER_DELAY}. Several handovers can be required, because the assignor may give
+   * the partition to another member.
    */
   private static final int QUICK_HANDOVERS = 4;
 
@@ -106,9 +106,8 @@ final class TrafficSearch {
     }
     busySince = busySince == null ? since : busySince;
     var own = partitionsOf(report.partitions());
-    // Request no handover if this worker has traffic, or if no offset has changed since the last
-    // handover. Each handover aborts the owner's transaction, so a backlog that does not move
-    // justifies only one.
+    // Request no handover if this worker already has traffic. Also request none until an offset has
+    // changed since the last handover, because each handover aborts the owner's transaction.
     if (awaitsCommit || hasOwnTraffic || busy.stream().anyMatch(own::contains)) {
       return Optional.empty();
     }

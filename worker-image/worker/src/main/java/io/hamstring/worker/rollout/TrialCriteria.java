@@ -31,16 +31,18 @@ record TrialCriteria(
   /**
    * Derives the criteria from the rollout ConfigMap.
    *
-   * <p>After a failure, the strict criteria of {@link Verdict#PENDING} apply until the ConfigMap
-   * shows that the operator has excused the failure. The worker does not wait for the ConfigMap to
-   * demand them, because the kubelet can take longer to update it than a short retrial lasts.
+   * <p>After a failure, the worker immediately applies the strict criteria of {@link
+   * Verdict#PENDING}, because a short retrial could end before the kubelet updates the ConfigMap.
+   * The usual criteria apply again once the ConfigMap shows that the operator has excused the
+   * failure, meaning that the record itself may be bad.
    *
    * @param failed the latest record on which this worker has failed
    */
   static TrialCriteria of(String version, RolloutState rollout, Optional<FailedRecord> failed) {
     var policy = rollout.policy();
-    // If a newer version is replacing this one, this version's failures stay pending and are never
-    // excused. The proven version is exempt from this rule.
+    // The flag also counts if the policy is for a newer version that is replacing this one. This
+    // version's failures are then never excused, so the strict criteria apply. The proven version
+    // is exempt.
     var isJudged = policy.flags().contains(Flag.JUDGED) && !rollout.proven().equals(version);
     var verdict =
         failed

@@ -128,7 +128,10 @@ final class VersionProof {
     restartTrial();
   }
 
-  /** Excludes commits that complete after a failure, so that they cannot start the next attempt. */
+  /**
+   * Ignores the records committed so far. Called after a failure, so that late commits of the
+   * failed attempt do not start the trial period of the next attempt.
+   */
   void ignoreCommits(WorkerReport.Counters counters) {
     outputs = counters.recordsOut();
     goodRecords = counters.recordsIn() - counters.deadLettered() - counters.skipped();
@@ -179,8 +182,8 @@ final class VersionProof {
       trafficTime = Duration.ZERO;
     }
     advanceTrial(criteria, !tolerated.isEmpty(), now);
-    // Pass only when no record has been waiting since before the end of the trial period, because
-    // such a record may still fail.
+    // Do not pass while a record that was already waiting at the end of the trial period is
+    // uncommitted, because that record may still fail.
     isProven =
         trialEnd != null
             && report.recovery() == null
@@ -219,8 +222,8 @@ final class VersionProof {
     if (trialStart == null && trafficTime.compareTo(REQUIRED_TRAFFIC_TIME) >= 0) {
       trialStart = trafficSince;
     } else if (trialStart == null && hasToleratedFailures && isOutputShown) {
-      // Start the trial period now, because the blocked partitions produce no further output that
-      // could start it.
+      // Normally, the next output starts the trial period. Start it now instead, because partitions
+      // that are blocked on tolerated failures produce no further output.
       trialStart = now;
     }
     if (trialEnd == null
@@ -252,9 +255,9 @@ final class VersionProof {
   }
 
   /**
-   * Whether a partition is waiting for its state to be restored. That time does not count against
-   * the version, because a slow restore would delay any version. It also delays the restores of the
-   * other partitions.
+   * Whether any partition is waiting for its state to be restored. During a restore, no partition's
+   * wait counts against the version. A slow restore would delay any version, and it also delays the
+   * restores of the other partitions.
    */
   private static boolean isRestoring(WorkerReport report) {
     return report.partitions().stream()
@@ -302,10 +305,10 @@ final class VersionProof {
   }
 
   /**
-   * Returns the partitions that are blocked on a failed record if the failure rate is within the
-   * tolerance, and otherwise an empty list. The rate covers all attempts. If no other version has
-   * working pods, there is no further attempt, so it is also enough if the current attempt's rate
-   * is within the tolerance.
+   * Returns the partitions that are blocked on a failed record, or an empty list if the failure
+   * rate exceeds the tolerance. The rate is computed over all attempts of the trial. If no other
+   * version has working pods, the trial is not restarted, so a tolerable rate in the current
+   * attempt alone also suffices.
    */
   private List<PartitionReport> toleratedFailures(
       List<PartitionReport> busy, TrialCriteria criteria) {

@@ -140,8 +140,8 @@ public final class VersionTrial {
   /** Advances the trial. {@code now} is the monotonic time since the trial began. */
   public void update(WorkerReport report, RolloutState rollout, Duration now) {
     var criteria = TrialCriteria.of(version, rollout, Optional.ofNullable(failedRecord));
-    // Compare with equals instead of calling accepts(). Unreadable rollout files yield an empty
-    // accepted version, which must not pass the trial.
+    // Do not use RolloutState.accepts(), which is also true if the accepted version is empty.
+    // Unreadable rollout files yield an empty version, and must not make the trial pass.
     if (rollout.accepted().equals(version)) {
       pass();
     } else if (now.compareTo(backoffUntil) < 0 && !criteria.isAlone()) {

@@ -21,8 +21,9 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Reads a response in one pass, without building a JSON tree. A field that is null counts as
- * missing, and unknown fields are ignored unless ignoring them would lose a state update.
+ * Reads a response in one pass, without building a JSON tree. A null field counts as missing.
+ * Unknown fields are ignored, except where that would lose a state update; the response is then
+ * rejected.
  */
 final class AnswerParser {
 

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns once per field when an output omits a key or value that its source had in base64. In
- * JavaScript, {@code {value: record.value}} does this silently, because JSON omits undefined
- * properties. Thread-safe.
+ * Warns once per field if an output omits its key or value, and the source record had that field in
+ * base64. This is an easy mistake in JavaScript: {@code record.value} is undefined for a base64
+ * value, so {@code {value: record.value}} is serialized without the field. Thread-safe.
  */
 final class OmittedFieldWarnings {
 

@@ -35,8 +35,8 @@ final class RequestBody {
   private static final long STOP_AFTER_MILLIS = 250;
 
   /**
-   * The divisor for the safety margin of {@link Feature#STOP}. The sidecar is asked to stop after a
-   * quarter of the request timeout at the latest, or at a quarter of the maximum response size.
+   * A sidecar with {@link Feature#STOP} is asked to stop once it has used 1/4 of the request
+   * timeout or of the maximum response size. The rest is a safety margin.
    */
   private static final int STOP_RESERVE = 4;
 

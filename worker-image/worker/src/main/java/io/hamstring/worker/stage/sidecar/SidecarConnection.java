@@ -72,9 +72,9 @@ final class SidecarConnection implements AutoCloseable {
   }
 
   /**
-   * Whether the connection is still open and has been idle for less than {@link #MAX_IDLE_TIME}. If
-   * a request on such a connection fails, the failure is not caused by a stale connection, so the
-   * sidecar is known to have received the request.
+   * Whether the connection is still open and has been idle for less than {@link #MAX_IDLE_TIME}.
+   * This check rules out stale connections. If a request then fails, the worker can assume that the
+   * sidecar received it.
    */
   boolean isReusable() {
     try {
