@@ -149,7 +149,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     continueReplays();
   }
 
-  /** Called when the replica counts in the status of a worker Deployment change. */
+  /** Called when the status of an owned object changes, such as a Deployment's replica counts. */
   void onWorkersChanged() {
     reconcileIf(this::evaluate);
   }

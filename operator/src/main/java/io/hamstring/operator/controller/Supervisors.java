@@ -80,7 +80,7 @@ public final class Supervisors {
     return find(pipeline).map(supervisor -> supervisor.parts().takeovers().all()).orElse(List.of());
   }
 
-  /** Called when the replica counts in the status of one of the pipeline's Deployments change. */
+  /** Called when the status of an owned object changes, such as a Deployment's replica counts. */
   public void onWorkersChanged(ResourceID pipeline) {
     find(new PipelineKey(pipeline.getNamespace().orElseThrow(), pipeline.getName()))
         .ifPresent(PipelineSupervisor::onWorkersChanged);

@@ -23,8 +23,8 @@ final class WorkerPlacement {
   private static final String EVICTING_EFFECT = "NoExecute";
 
   /**
-   * How long a worker pod stays on a failed node before it is evicted. Kubernetes needs about 50 s
-   * to taint a lost node, and by default waits another 300 s.
+   * How long a worker pod stays on a failed node after Kubernetes has tainted the node. Kubernetes
+   * needs about 50 s to taint a lost node, and by default waits another 300 s.
    */
   private static final long TOLERATION_SECONDS = 15;
 

@@ -97,8 +97,8 @@ record WorkerPodDefaults(
         .withNewResources()
         .addToRequests("cpu", new Quantity("100m"))
         .addToRequests("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
-        // The JVM uses two thirds of this limit as its heap. Without a limit, it would use two
-        // thirds of the node's memory.
+        // The JVM uses two thirds of this limit as its maximum heap. Without a limit, the
+        // maximum would be two thirds of the node's memory.
         .addToLimits("memory", new Quantity(WorkerPodOverrides.DEFAULT_MEMORY))
         .endResources()
         .withNewSecurityContext()

@@ -47,7 +47,9 @@ final class Login {
    */
   private final ObjectNode clusterInfo;
 
-  /** Written after the token, so that another thread that sees the new expiry sees the new token. */
+  /**
+   * Written after the token, so that another thread that sees the new expiry sees the new token.
+   */
   private volatile Instant expiry = Instant.MAX;
 
   /**

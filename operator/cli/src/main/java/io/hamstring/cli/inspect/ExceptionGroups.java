@@ -61,7 +61,7 @@ final class ExceptionGroups {
 
   /**
    * The output rows for the most frequent messages of one exception. Empty if all {@code count}
-   * dead letters with this exception have the same message.
+   * dead letters with this exception have the same message, or if their messages were evicted.
    */
   private List<String> messageRows(String exception, long count) {
     var shown =

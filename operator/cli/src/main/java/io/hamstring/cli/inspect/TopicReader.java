@@ -36,7 +36,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /**
  * Reads committed records up to fixed end offsets, without joining a consumer group. Because a user
  * is waiting, no method blocks indefinitely: each throws a {@link KafkaException} if Kafka does not
- * respond.
+ * respond. A stalled {@link #read} throws an {@link IOException}.
  *
  * <p>Until Kafka has responded for the first time, admin calls already fail after {@link
  * #FIRST_RESPONSE}. This shorter limit does not apply if the user has configured a timeout.

@@ -13,8 +13,8 @@ final class MessageLines {
 
   /**
    * Splits a message into lines. The recommended action starts after the last semicolon, because an
-   * error quoted in the cause can contain semicolons too. In messages without a runbook reference,
-   * which come from other operator releases, the action starts after the first semicolon.
+   * error quoted in the cause can contain semicolons too. In a message without a runbook reference,
+   * the action starts after the first semicolon.
    */
   static List<String> of(String message) {
     var parts = POINTER.split(message, 2);

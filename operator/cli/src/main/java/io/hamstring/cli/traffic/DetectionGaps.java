@@ -18,8 +18,8 @@ final class DetectionGaps {
   private static final int NOTICEABLE_PERCENT = 1;
 
   /**
-   * The minimum number of lines for a note on missing responses or fields. A shorter log may lack
-   * them by chance.
+   * The minimum number of lines for the notes that a log has no failed queries, no response code
+   * field or no record type field. A shorter log may lack them by chance.
    */
   private static final int MIN_LINES = 10;
 

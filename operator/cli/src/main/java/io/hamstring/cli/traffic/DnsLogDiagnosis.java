@@ -242,7 +242,8 @@ final class DnsLogDiagnosis {
 
   private static Refusal ofFields(long number, LogLine line, String text, String rule) {
     if (!line.isQuery()) {
-      // A line with Zeek's client address field but no query comes from one of Zeek's non-DNS logs.
+      // Zeek's client address field does not identify a DNS log, because Zeek's other logs have
+      // this field too.
       return text.contains(LogLine.ZEEK_SRC_IP)
           ? new Refusal(Progress.OTHER_RECORD, "has no DNS queries; " + FORMATS)
           : new Refusal(Progress.OTHER_RECORD, unknownFormat(number, text));

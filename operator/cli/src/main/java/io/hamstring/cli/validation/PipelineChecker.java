@@ -125,8 +125,8 @@ public final class PipelineChecker {
       stage.at("/outputs/topics").forEach(topic -> names.remove(topic.asText()));
       names.remove(stage.at("/onPoison/deadLetterTopic").asText());
     }
-    // Do not warn about the name of a stage that reads a topic of the same name, because that topic
-    // evidently exists.
+    // Do not warn about the name of a stage that reads a topic of the same name, because the user
+    // evidently means that topic.
     stages
         .valueStream()
         .filter(

@@ -44,8 +44,8 @@ final class PodValues {
   }
 
   /**
-   * Warns about environment variable values that are not quoted. YAML parses 1.10 as 1.1 and 010 as
-   * 8 before the operator converts the value to text.
+   * Warns about environment variable values that YAML reads as numbers or booleans. YAML parses
+   * 1.10 as 1.1 and 010 as 8 before the operator converts the value to text.
    */
   static List<SpecProblem> warnings(JsonNode spec) {
     return fields(spec, "spec")

@@ -136,8 +136,8 @@ public final class YamlReader {
   }
 
   /**
-   * Describes a syntax error. The description does not quote a file that contains a Secret or a
-   * password, because error messages end up in CI logs.
+   * Describes a syntax error. The description does not quote a file that contains a Secret or a URL
+   * with a password, because error messages end up in CI logs.
    */
   private static String explain(MarkedYAMLException error, boolean hasSecret) {
     var problem = String.valueOf(error.getProblem());
