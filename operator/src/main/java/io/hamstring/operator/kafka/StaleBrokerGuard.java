@@ -35,8 +35,8 @@ public final class StaleBrokerGuard {
   private static final int MAX_WITNESSES = 3;
 
   /**
-   * The most timeouts that a check tolerates, because each unresponsive broker delays it by a full
-   * timeout.
+   * A check stops asking after this many failed requests, because each unresponsive broker delays
+   * it by a full timeout.
    */
   private static final int MAX_TIMEOUTS = 2;
 

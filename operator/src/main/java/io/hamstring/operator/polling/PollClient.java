@@ -63,9 +63,9 @@ final class PollClient implements SilenceWatch.Client {
   }
 
   /**
-   * Returns a watch that ends the next poll early if no broker responds. The watch is started only
-   * if the request timeout has grown. With the default timeout, the poll itself detects an outage
-   * soon enough.
+   * Returns a watch that ends the running poll early if no broker responds. The watch is started
+   * only if the request timeout has grown. With the default timeout, the poll itself detects an
+   * outage soon enough.
    */
   SilenceWatch watchPoll() {
     var afterInterval =

@@ -34,7 +34,10 @@ final class StaleLogEndFilter {
     private long reached;
     private long committed;
 
-    /** The suspiciously low response that has yet to be verified and reported, or null. */
+    /**
+     * The suspiciously low response, or null. If verification confirms the truncation, it stays set
+     * until {@link #withheldPolls} has dropped to 0.
+     */
     private LeaderOffsets suspect;
 
     /**

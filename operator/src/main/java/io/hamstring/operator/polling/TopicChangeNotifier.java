@@ -55,7 +55,8 @@ final class TopicChangeNotifier {
 
   /**
    * Reports each input topic that the operator created and that no stage writes to. Its name may be
-   * misspelled, and the stage would then wait for records without any error.
+   * misspelled, and the stage would then wait for records without any error. Monitoring topics are
+   * not reported.
    */
   void topicsCreated(Collection<PipelinePollConfig> pipelines, Set<String> created) {
     for (var pipeline : pipelines) {
@@ -136,9 +137,9 @@ final class TopicChangeNotifier {
   }
 
   /**
-   * Reports partitions that started with an empty state store because no state was ever stored for
-   * them, for example after an upgrade from a worker without state stores. That is expected, so it
-   * results in an Event instead of a condition.
+   * Reports partitions that started with an empty state store because no state was stored for their
+   * offset, for example after an upgrade from a worker without state stores or after somebody set
+   * the offset. That is expected, so it results in an Event instead of a condition.
    */
   private Stream<Notification> emptyStores(StageKey stage) {
     return store.of(stage).stream()

@@ -7,8 +7,8 @@ import io.hamstring.contract.report.Tolerance.Unknown;
 import io.hamstring.operator.telemetry.LiveStage;
 
 /**
- * Measures how often a stage normally dead-letters or skips a record. A canary trial tolerates
- * failures at this rate.
+ * Measures how often a stage normally dead-letters or skips a record. This rate sets the tolerance
+ * of an ordinary canary trial. A retrial can be stricter.
  */
 final class FailureRate {
 

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param failures the latest versions that have failed and not recovered since
  * @param room set if this rollout stops an old worker to free capacity for a new one; otherwise
  *     null
- * @param predecessor name of the stage that has the proven version; null unless the stage was
- *     renamed
+ * @param predecessor the former name of a renamed stage, while the proven version still belongs to
+ *     that name; otherwise null
  * @param tolerance how many failing records a canary's first trial tolerates, based on the {@link
  *     FailureRate} of the proven versions
  * @param outputs what is known about the proven version's output, or null

@@ -7,7 +7,8 @@ import java.time.Duration;
  *
  * @param start how long to wait for a pod that cannot start yet; provisioning a node takes minutes
  * @param startWithoutWorkers how long to wait for a pod that has an error while no other worker is
- *     ready; also the time that the operator has to create the topic of a new lookup table
+ *     ready; also how long to wait for a lookup table whose topic is missing or forbidden, which
+ *     gives the operator time to create a new topic
  * @param broken how long a version can have no ready worker before it counts as broken; longer than
  *     a restart
  * @param retry the time from a rollback to the next trial of the failed version

@@ -286,7 +286,8 @@ public final class KafkaStageGroup implements StageGroup {
 
   /**
    * Sends a read request and waits for the result. The request is repeated if a stale broker, which
-   * is cut off from the controller, may have answered it.
+   * is cut off from the controller, has answered it. If the broker check is inconclusive, the read
+   * fails temporarily.
    */
   private <T> T read(String what, Supplier<Future<T>> request) {
     var verdict = Verdict.STALE;
