@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  *
  * <p>In a version's first trial, the tolerance follows from the proven version's failure rate. If
  * the canary fails on a record, it gets a retrial. The {@link Verdict} on that failure decides
- * whether the retrial has the same tolerance or none.
+ * whether the retrial has the same tolerance or none. A retrial without tolerance lasts five
+ * minutes.
  */
 record TrialTerms(PlanningContext context, Trial trial) {
 
@@ -71,7 +72,7 @@ record TrialTerms(PlanningContext context, Trial trial) {
         : Verdict.UNAVAILABLE;
   }
 
-  /** How long the version must run without failures. */
+  /** How long the trial must run before the version can be proven. */
   Duration duration() {
     var configured = context.request().trialDuration();
     return applies(Flag.RETRIAL) ? verdict().duration(usualTolerance(), configured) : configured;
@@ -101,6 +102,10 @@ record TrialTerms(PlanningContext context, Trial trial) {
         : remembered;
   }
 
+  /**
+   * Whether the proven workers can provide a verdict. Waiting for one that cannot come would block
+   * the rollout of a fix.
+   */
   private boolean canProvenWorkersJudge() {
     var failures = trial.recordFailures();
     var areStuck =

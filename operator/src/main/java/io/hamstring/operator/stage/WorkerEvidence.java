@@ -228,9 +228,9 @@ record WorkerEvidence(LiveStage live, String version) {
    * the {@code onTrial} version is compared.
    *
    * <p>A blocked record is one on which a worker is stuck. Those in {@code before} are kept,
-   * because an old worker stops reporting a partition once a new worker takes it over. Workers that
-   * have started with different Secret values are ignored here, because they are on trial
-   * themselves.
+   * because an old worker stops reporting a partition once a new worker takes it over. Blocked
+   * records of workers that have started with different Secret values do not count, because these
+   * workers are on trial themselves.
    */
   Baseline extend(Baseline before, String onTrial) {
     var blocked = new TreeSet<>(before.blocked());
@@ -324,8 +324,8 @@ record WorkerEvidence(LiveStage live, String version) {
 
   /**
    * The reason to halt the rollout although a new worker is ready; empty if there is none. This
-   * applies only to workers of a release without canary trials. Later workers halt a rollout by not
-   * becoming ready.
+   * applies only to workers that report no canary trial, such as those of earlier releases. A
+   * worker on trial halts a rollout by not becoming ready.
    */
   Optional<String> haltReason() {
     return live.podsOf(version)

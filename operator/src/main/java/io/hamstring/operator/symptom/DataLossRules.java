@@ -29,8 +29,8 @@ final class DataLossRules {
    *
    * <p>For a replaced cluster, the operator's finding is reported, because workers mistake a new
    * cluster for recreated topics. For a truncated log, the workers' reports are preferred, because
-   * they are more detailed. Worker reports of a loss before the operator's finding are ignored, so
-   * that an old loss does not hide a later Kafka restore.
+   * they are more detailed. Worker reports from more than {@link #SAME_LOSS} before the operator's
+   * finding are ignored, so that an old loss does not hide a later Kafka restore.
    */
   static ObservedCondition dataLoss(StageEvidence evidence) {
     var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));

@@ -222,8 +222,9 @@ public enum ProblemReason {
   }
 
   /**
-   * The title of the runbook section for this reason. It is the condition type if the condition has
-   * only one reason, and otherwise the reason's name.
+   * The name under which the runbook explains this reason. It is the condition type if the
+   * condition has only one reason. Otherwise it is the reason's name, which the condition's section
+   * lists.
    */
   String runbookSection() {
     return BY_TYPE.get(type).size() == 1 ? type.id() : id;

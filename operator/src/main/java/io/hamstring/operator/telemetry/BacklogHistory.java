@@ -29,8 +29,8 @@ public final class BacklogHistory {
   private static final int RESOLUTION = 6;
 
   /**
-   * The longest gap between two polls. After a longer gap, the arrival times of records are
-   * unknown, so the history restarts.
+   * The longest gap between two polls that return all offsets. After a longer gap, the arrival
+   * times of records are unknown, so the history restarts.
    */
   private static final Duration MAX_GAP = Duration.ofMinutes(2);
 

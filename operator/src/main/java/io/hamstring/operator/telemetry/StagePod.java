@@ -35,7 +35,7 @@ public record StagePod(
    * @param partitionWithLag one of the worker's partitions that has lag
    * @param failedRecord the latest record that failed its trial; not reported before 0.5.0
    * @param hasAnswered false if the report is missing or comes from an earlier poll
-   * @param tables empty for a stage without lookup tables
+   * @param tables empty if there is no report, or the stage has no lookup tables
    */
   public record Poll(
       boolean wasReady,

@@ -21,9 +21,9 @@ public final class RolloutSlots {
   private static final int MIN_SLOTS = 2;
 
   /**
-   * The number of slots is the number of stages divided by this value, so that an upgrade of all
-   * stages takes about this many rounds. More stages can roll out at once in a larger installation,
-   * because they run on more nodes.
+   * The number of slots is the number of stages divided by this value, but at least {@link
+   * #MIN_SLOTS}. An upgrade of all stages therefore takes at most about this many rounds. More
+   * stages can roll out at once in a larger installation, because they run on more nodes.
    */
   private static final int MAX_ROUNDS = 10;
 

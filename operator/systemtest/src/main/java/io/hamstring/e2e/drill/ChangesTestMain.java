@@ -48,9 +48,9 @@ public final class ChangesTestMain {
   }
 
   /**
-   * Runs a sidecar that copies records, but rejects those whose value matches {@code rejected}. If
-   * the file {@code /control/spike} exists, the next request deletes it and allocates 300 MiB. A
-   * request whose JSON matches {@code slow} takes eight seconds.
+   * Runs a sidecar that copies records, but rejects those whose value contains the {@code rejected}
+   * pattern. If the file {@code /control/spike} exists, the next request deletes it and allocates
+   * 300 MiB. A request whose JSON contains the {@code slow} pattern takes eight seconds.
    */
   @Command
   void sidecar(@Parameters Pattern rejected, @Option(names = "--slow") Pattern slow)

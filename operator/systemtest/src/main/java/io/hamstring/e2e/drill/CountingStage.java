@@ -10,8 +10,8 @@ import java.util.Objects;
 /**
  * A test stage that counts records in its state store, and copies them with a {@link FaultyStage}.
  * The setting {@code layout: new} simulates a defective version. That version stores its state in a
- * format that the old version cannot read, and rejects every record after the first five of a
- * partition. The stage runs in the worker's image, so it uses only the stage API.
+ * format that the old version cannot read, and rejects every record after the first five that it
+ * processes in a partition. The stage runs in the worker's image, so it uses only the stage API.
  */
 public final class CountingStage implements StatefulRecordProcessor {
 

@@ -35,7 +35,8 @@ final class DeprecatedDrillOptions {
 
   /**
    * The enum types of the options that were set to {@code both} or {@code all}. The drill runs once
-   * for each value of such an option.
+   * for each value of such an option. For the fault option, {@code all} covers only the three
+   * signals.
    */
   private final Set<Class<?>> everyValue = new HashSet<>();
 

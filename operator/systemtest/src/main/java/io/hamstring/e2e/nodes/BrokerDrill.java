@@ -16,8 +16,8 @@ final class BrokerDrill {
   private static final int CUT_SECONDS = 35;
 
   /**
-   * The time between faults, long enough for the broker to rejoin the ISR and lead its partitions
-   * again.
+   * The time from the start of one fault to the start of the next, long enough for the broker to
+   * rejoin the ISR and lead its partitions again.
    */
   private static final int SECONDS_PER_FAULT = 100;
 
