@@ -73,8 +73,8 @@ record PooledRuns(List<BenchmarkReport> runs) {
   }
 
   /**
-   * Returns the Markdown page with each of its tables replaced by the table from {@link #tables}
-   * that has the same header.
+   * Returns the Markdown page with the {@link #tables} inserted. Each one replaces the first table
+   * in the page that has the same header. Other tables are unchanged.
    *
    * @throws IllegalArgumentException if the page lacks one of the tables
    */

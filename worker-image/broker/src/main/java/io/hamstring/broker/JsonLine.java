@@ -35,7 +35,7 @@ final class JsonLine {
     }
   }
 
-  /** Why a line is not a JSON object, with a remedy. Empty if the line does not resemble JSON. */
+  /** Why a line is not a JSON object, with a remedy. Empty if no common mistake is recognized. */
   static Optional<String> mistake(byte[] line) {
     var text = new String(line, UTF_8).stripTrailing();
     if (text.matches("(?s)\\s*\\[\\s*(\\{.*)?")) {

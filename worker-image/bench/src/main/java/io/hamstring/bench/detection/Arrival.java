@@ -12,8 +12,8 @@ enum Arrival {
   /** The lines arrive in timestamp order. */
   SORTED,
   /**
-   * A producer without keys fills six partitions in turn, and the partitions are read with delays
-   * from 0 to 15 minutes.
+   * A producer without keys fills one batch at a time, each for a random one of six partitions. The
+   * partitions are read with delays from 0 to 15 minutes.
    */
   SIX_PARTITIONS,
   /** A second sensor, whose clock is ten minutes ahead, also logs half of the queries. */

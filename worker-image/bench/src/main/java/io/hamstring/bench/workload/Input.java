@@ -23,7 +23,9 @@ public record Input(int valueSize, int keys, boolean hasOrders) {
   /** The minimum value size, because a value begins with its partition and offset. */
   public static final int MIN_VALUE_SIZE = 2 * Integer.BYTES;
 
-  /** The prefix of all keys. Real keys often share a prefix, which makes them slower to compare. */
+  /**
+   * The prefix of all keys. Real keys often share a prefix, which makes them harder to tell apart.
+   */
   private static final String KEY_PREFIX = "customer-";
 
   public Input(int valueSize, int keys) {

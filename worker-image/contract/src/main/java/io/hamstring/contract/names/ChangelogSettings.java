@@ -109,8 +109,8 @@ public record ChangelogSettings(Map<String, String> values) {
   }
 
   /**
-   * Describes how these settings can corrupt the state in a topic, with the remedy; empty if they
-   * are safe.
+   * Describes how these settings can corrupt the state in a topic, with the remedy; empty if no
+   * problem is known.
    */
   public Optional<String> problemOf(String topic) {
     if (isNotOnlyCompacted()) {

@@ -33,8 +33,8 @@ public record CommitMetadata(
   }
 
   /**
-   * Whether a worker has committed this offset, as shown by a cluster ID or topic ID in the
-   * metadata. Replay requests preserve these IDs.
+   * Whether the metadata originates from a worker, as shown by a cluster ID or topic ID. Replay
+   * requests preserve these IDs, so a request may have moved the offset since.
    */
   public boolean isOfWorker() {
     return !clusterId.isEmpty() || !topicId.isEmpty();

@@ -44,8 +44,8 @@ public record FoundState(long offset, StateMark anyMark, CopyMark copy, StateDec
    * store begins, or 0 in these cases:
    *
    * <ul>
-   *   <li>The changelog topic with the ID {@code changelogId} contains no full copy.
-   *   <li>There is no checksum ({@link StateMark}) to verify the copy with.
+   *   <li>The metadata records no full copy in the changelog topic with the ID {@code changelogId}.
+   *   <li>The committed offset has no checksum ({@link StateMark}) to verify the copy with.
    *   <li>The state is to be discarded. Every key must then be read in order to delete it.
    * </ul>
    */

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The part of a worker's report that covers everything other than recoveries. Problems and offset
- * jumps of a kind unknown to this release are dropped.
+ * Problems and other observations that a worker reports in addition to its recoveries. Problems and
+ * offset jumps of a kind unknown to this release are dropped.
  *
  * @param problems what slows or stops the worker now; at most one of each kind
  * @param offsetJumps the latest jump of each kind and partition, oldest first; at most 128

@@ -29,7 +29,7 @@ public record OffsetJump(Kind kind, String topic, int partition, long from, long
     OFFSET_VANISHED,
     /** Records were deleted before the group read them. */
     RECORDS_DELETED,
-    /** The log was truncated below the offset. */
+    /** The log ends before the offset, or diverges from the records already consumed. */
     LOG_TRUNCATED,
     /** The topic was deleted and created again. */
     TOPIC_RECREATED

@@ -8,7 +8,7 @@ package io.hamstring.contract.report;
  * @param stateUsage null for a stateless stage
  * @param failedRecord the latest record on which the running canary trial failed
  * @param lookup null for a stage without lookup tables
- * @param slowCalls null if no call of the stage has been slow
+ * @param slowCalls null if there is no timed-out call or slow batch to report
  */
 public record ReportExtensions(
     StateUsage stateUsage, FailedRecord failedRecord, LookupReport lookup, SlowCalls slowCalls) {

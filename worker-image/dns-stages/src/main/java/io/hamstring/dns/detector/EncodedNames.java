@@ -22,7 +22,7 @@ final class EncodedNames implements StateValue {
 
   /**
    * The window in which polling queries are counted. These are queries whose answer can carry data,
-   * so a tunnel can use them to fetch data. Other queries are counted over five minutes, but an
+   * so a tunnel can use them to fetch data. All queries are also counted over five minutes, but an
    * idle tunnel polls too rarely for that.
    */
   private static final long POLL_WINDOW = TimeUnit.MINUTES.toMicros(30);
@@ -30,7 +30,7 @@ final class EncodedNames implements StateValue {
   /** The maximum time between a query and its response. DNS clients do not wait longer. */
   private static final long MAX_RESPONSE_TIME = TimeUnit.SECONDS.toMicros(10);
 
-  /** The weight of each polling query within {@link #POLL_WINDOW}. */
+  /** The weight of each distinct polled name within {@link #POLL_WINDOW}. */
   private static final int WEIGHT_OF_POLL = 20;
 
   /** The minimum weight of a name that was queried before and now has a different answer. */
@@ -231,7 +231,8 @@ final class EncodedNames implements StateValue {
   }
 
   /**
-   * Sets the probability of a tunnel. A full store evicts values with a lower probability first.
+   * Sets the probability of a tunnel, which is the eviction priority. Among the older half of its
+   * values, a full store evicts those with a lower priority first.
    */
   void setScore(double probability) {
     score = probability;
