@@ -99,7 +99,7 @@ public enum WireFormat {
 
   /**
    * Encodes JSON with a schema. If {@code json} is null, the JSON value {@code null} is encoded,
-   * whereas the public overload returns no bytes.
+   * whereas the public overload returns null.
    */
   byte[] encode(byte[] json, Parsed schema, Original original) throws MismatchException {
     if (schema.encryption().isPresent()) {

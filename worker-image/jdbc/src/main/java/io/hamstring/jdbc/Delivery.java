@@ -10,8 +10,8 @@ import java.util.Set;
  * The outcome of a database transaction for the records of a batch.
  *
  * @param rejections the rejections that a previous owner of the partition stored in the database
- * @param leftOut the offsets of records that were skipped as already processed, and are reported as
- *     filtered instead of delivered
+ * @param leftOut the offsets of skipped records that are reported as filtered instead of delivered.
+ *     They may never have been written.
  */
 record Delivery(List<Rejection> rejections, Set<Long> leftOut) {
 

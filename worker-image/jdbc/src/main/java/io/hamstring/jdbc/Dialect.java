@@ -287,7 +287,8 @@ enum Dialect {
   /**
    * Begins a partition's transaction with the statement {@code first}, limits its lock waits, and
    * sets the {@link #SAVEPOINT}. If a previous owner is still in its transaction after {@link
-   * #LOCK_TIMEOUT}, that owner's session is terminated.
+   * #LOCK_TIMEOUT}, that owner's session is terminated. {@link #STANDARD} neither limits lock waits
+   * nor terminates sessions.
    *
    * @param partition identifies the group and the partition
    * @return the number of rows changed by {@code first}
@@ -322,8 +323,8 @@ enum Dialect {
   }
 
   /**
-   * Releases the locks taken while looking for a missing offset row. Called after {@link #claim},
-   * before the transaction changes anything.
+   * Releases the locks taken while looking for a missing offset row. Called after {@link #claim} if
+   * the partition has no row, before the transaction changes anything.
    */
   void unlockMissingRow(Connection connection) throws SQLException {}
 

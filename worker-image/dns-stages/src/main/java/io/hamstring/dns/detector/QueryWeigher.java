@@ -37,8 +37,7 @@ record QueryWeigher(NameModel model, DomainSet lookupDomains) {
   private static final int LARGE_ANSWER_WEIGHT = 40;
 
   /**
-   * The weight of a large answer from a service such as DKIM. It is low because a domain has only a
-   * few such records.
+   * The weight of a large answer from a service such as DKIM. A domain has only a few such records.
    */
   private static final int LARGE_SERVICE_ANSWER_WEIGHT = 10;
 

@@ -18,7 +18,7 @@ final class VisitedSites {
 
   /**
    * The maximum number of sites stored per minute. Storing more would not change the score: {@link
-   * DgaScore} tolerates more failed lookups the more sites a client visits, and at this number it
+   * DgaScore} tolerates more missing domains the more sites a client visits, and at this number it
    * already tolerates as many as a window can hold.
    */
   private static final int MAX_PER_MINUTE = 200;

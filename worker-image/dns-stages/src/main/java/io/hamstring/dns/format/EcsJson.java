@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class EcsJson implements JsonFormat {
 
   // The IDs of the Windows DNS server events for queries from clients, and for the responses to
-  // them. All other events, such as 260 to 262, concern the upstream server.
+  // them. Other events are ignored. For example, 260 to 262 contain the upstream server's address.
   private static final Set<String> WINDOWS_QUERIES = Set.of("256", "259");
   private static final Set<String> WINDOWS_RESPONSES = Set.of("257", "258");
 

@@ -40,8 +40,8 @@ final class SuricataEve implements JsonFormat {
     }
     var source = new Endpoint(event.path("src_ip"), event.path("src_port"));
     var destination = new Endpoint(event.path("dest_ip"), event.path("dest_port"));
-    // In EVE version 2 (since Suricata 5), source and destination are those of the flow; in other
-    // versions, those of the packet.
+    // Since Suricata 5, EVE version 2 logs the source and destination of the flow. Other versions
+    // log those of the packet.
     boolean isFromServer =
         source.isServerOf(destination, !text(find(event, "dns.version")).equals("2"));
     var client = isFromServer ? destination : source;

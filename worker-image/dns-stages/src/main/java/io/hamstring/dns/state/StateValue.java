@@ -11,7 +11,10 @@ public interface StateValue {
   /** How long after {@link #latest} the value can still affect a result. */
   Duration retention();
 
-  /** The eviction priority. A full store evicts values with a lower priority first. */
+  /**
+   * The eviction priority. A full store evicts from the older half of its unexpired values first,
+   * starting with the lowest priority. Priority is ignored in the newer half.
+   */
   default double priority() {
     return 0;
   }

@@ -26,7 +26,7 @@ final class AvroOriginal implements Original {
    * A value of the input.
    *
    * @param type the value's actual type, never a union
-   * @param parts the nested values, by field name or array index
+   * @param parts the nested values, by field name, map key or array index
    */
   record Value(Schema type, long fingerprint, Map<Object, Value> parts) {
 

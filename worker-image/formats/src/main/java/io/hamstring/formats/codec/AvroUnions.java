@@ -38,8 +38,9 @@ record AvroUnions(AvroRules rules) {
 
   /**
    * Returns the logical type with which to write a JSON value. With mapping v1, a stage receives a
-   * Kafka Connect decimal as Base64 in keys, but as a number in record values. The stage can build
-   * a key from a record value, so both forms are accepted.
+   * Kafka Connect decimal as Base64 in keys, but as a number in record values. Both forms are
+   * accepted in both places, because a stage can build a key from a record value, and may still
+   * send Base64 in values.
    */
   AvroMeaning meaningFor(Schema schema, JsonNode json) {
     if (isDecimalInBase64(schema) && json.isNumber()) {

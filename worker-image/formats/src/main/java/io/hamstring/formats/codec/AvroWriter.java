@@ -117,7 +117,8 @@ final class AvroWriter {
   /**
    * Returns the union branch for a JSON object if it is known without trying each branch, and
    * otherwise null. The branch is known if the object specifies it in {@code @type}, or if the
-   * object is unchanged from the input.
+   * object is unchanged from the input. No other branch is then tried, even if the object does not
+   * fit.
    */
   private Schema knownObject(List<Schema> candidates, JsonNode json) throws IOException {
     if (!json.isObject()) {

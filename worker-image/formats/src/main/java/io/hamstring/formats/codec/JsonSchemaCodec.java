@@ -135,8 +135,8 @@ final class JsonSchemaCodec implements Codec {
   private boolean removeNullsOf(Error error, JsonNode json) {
     var place = error.getInstanceLocation();
     if (isInUnion(error)) {
-      // Within a union, first remove only null members that no branch declares, because that cannot
-      // change which branch matches.
+      // Within a union, first remove only null members that no branch declares, because such
+      // members do not distinguish the branches.
       if (editAt(
           json, place, 0, part -> removeNulls(part, name -> !propertyNames.contains(name)))) {
         return true;
