@@ -352,9 +352,9 @@ final class PartitionWriter {
         EndedTransactionException.requireNoneIn(
             rejections, position.partition().toString(), tables);
       }
-      // Also report the rejections whose dead letters were committed to Kafka earlier. The worker
-      // reads these records again only if Kafka lost the worker's later offset commits. In that
-      // case, Kafka also lost the dead letters that were committed with them.
+      // Also report the rejections whose dead letters were committed to Kafka earlier. If a worker,
+      // not a tool, committed the current offset, reading these records again means that Kafka
+      // lost the later offset commits. Kafka then also lost the dead letters committed with them.
       if (position.deliveredOffset() > 0 && records.get(0).original().isEmpty()) {
         rejections.addAll(unapplied.committed(connection, first, last(taken()).offset()));
       }
@@ -424,7 +424,7 @@ final class PartitionWriter {
     }
 
     /**
-     * Reports already processed records as skipped instead of delivered, if a tool has set the
+     * Reports already processed records as filtered instead of delivered, if a tool has set the
      * group's committed offset. Such an offset has no delivery metadata. It may lie before the
      * first record that the stage processed, so these records may never have been written.
      *

@@ -183,7 +183,8 @@ final class SqlFailures {
 
   /**
    * Whether the failure may mean that a table is missing. Databases use different SQLSTATEs for
-   * this, so the check matches class 42, which also contains other errors.
+   * this, so the check matches class 42, which also contains other errors, such as missing
+   * permissions.
    */
   static boolean isMissingTable(SQLException failure) {
     return stateOf(failure).startsWith("42")

@@ -31,7 +31,8 @@ record StoredOffset(long nextOffset, int leaderEpoch, long rewindNumber, long la
 
   /**
    * Returns a copy that is {@linkplain #isReset marked as reset}. The mark makes a later
-   * transaction delete the stale rejections from the row's offset on.
+   * transaction delete the stale rejections from the row's offset on, including after a user has
+   * moved the row back manually.
    */
   StoredOffset reset() {
     return at(nextOffset, Long.MAX_VALUE);

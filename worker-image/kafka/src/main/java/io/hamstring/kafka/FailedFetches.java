@@ -46,8 +46,8 @@ final class FailedFetches {
       var partition = failed.get();
       long position = consumer.position(partition);
       consumer.seek(partition, position + 1);
-      // Do not report the failure if the caller has paused the partition. Its fetched records are
-      // discarded, and it resumes at an earlier offset anyway.
+      // Do not report the failure if the partition is paused and its fetched records are being
+      // discarded. The partition then resumes at an earlier offset anyway.
       if (!pausedPartitions.isDropped(partition)) {
         moved.put(partition, new FetchFailure(position, reason(failure)));
         movedInThisPoll = partition;

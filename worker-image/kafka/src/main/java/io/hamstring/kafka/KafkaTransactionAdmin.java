@@ -307,7 +307,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   /**
    * Runs a request and classifies its failure.
    *
-   * @param timeout the call's own short timeout, or null for the default timeout
+   * @param timeout the call's own short timeout, or null for a call that the worker cannot continue
+   *     without, which uses the default timeout
    */
   private <T> T call(Duration timeout, Function<Duration, T> request) {
     try {

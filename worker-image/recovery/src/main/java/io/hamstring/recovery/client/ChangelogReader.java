@@ -69,8 +69,8 @@ public interface ChangelogReader {
 
   /**
    * Checks that the worker can read and write the given changelog partitions. If not, the failure
-   * is {@code TOPIC_MISSING} or {@code NOT_AUTHORIZED} and includes the remedy. Any other kind of
-   * failure means that the brokers did not respond.
+   * is {@code TOPIC_MISSING} or {@code NOT_AUTHORIZED} and includes the remedy. Other failures,
+   * such as a broker outage or a wrong password, have a different kind.
    */
   Map<Partition, Check> check(Set<Partition> changelogs);
 

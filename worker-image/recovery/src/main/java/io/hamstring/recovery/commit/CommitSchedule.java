@@ -77,7 +77,7 @@ final class CommitSchedule {
 
   /**
    * The time until the next commit is due, or 0 if it is due now. Also 0 if {@code dueAt} is more
-   * than one interval ahead, which happens only before {@code dueAt} is first set.
+   * than one interval ahead, which can happen before {@code dueAt} is first set.
    */
   private long nanosUntilDue(long now) {
     return dueAt - now > interval ? 0 : Math.max(0, dueAt - now);

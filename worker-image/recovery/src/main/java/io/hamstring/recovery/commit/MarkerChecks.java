@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 final class MarkerChecks {
   /**
    * How long a stopping worker waits for the final marker check. The limit lets the worker shut
-   * down while Kafka is unavailable.
+   * down while Kafka is unavailable. The worker waits longer while it is writing missing markers.
    */
   private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(5);
 

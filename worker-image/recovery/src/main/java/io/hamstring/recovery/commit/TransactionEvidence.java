@@ -76,7 +76,7 @@ record TransactionEvidence(State commits, State failed, boolean isAcknowledged) 
       case ENDED -> Action.ABORT;
       // The committed transactions lack their marker. If the aborted transaction is known to have
       // records here too, one marker would apply to both, so wait. Otherwise write a commit marker.
-      // This is safe, because the aborted transaction cannot have reached the partition: its abort
+      // This assumes that the aborted transaction did not reach the partition, because its abort
       // marker would have ended the committed transactions too.
       case OPEN -> isAcknowledged ? Action.WAIT : Action.COMMIT;
       // The state of the committed transactions is unknown. If the partition acknowledged records
