@@ -99,8 +99,8 @@ final class LaneExecutor implements RunningBatches {
   }
 
   /**
-   * Whether any stage call is still running, including calls for partitions that the worker has
-   * lost.
+   * Whether any stage call is still running, including calls for partitions that are no longer
+   * assigned.
    */
   boolean hasRunningCalls() {
     return running.size() > 0;
@@ -124,7 +124,7 @@ final class LaneExecutor implements RunningBatches {
     slowCalls.callCancelled(call);
   }
 
-  /** Returns null if no call has been slow. */
+  /** Returns null if there is currently no slow call to report. */
   SlowCalls slowCalls() {
     return slowCalls.report();
   }

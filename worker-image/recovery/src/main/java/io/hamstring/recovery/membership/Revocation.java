@@ -31,8 +31,8 @@ public final class Revocation {
   private static final Duration MAX_CALL_WAIT = Duration.ofSeconds(10);
 
   /**
-   * Limits each wait to a fraction of {@code max.poll.interval.ms}, because the group removes a
-   * member whose rebalance takes the whole interval.
+   * Limits each wait for stage calls to a fraction of {@code max.poll.interval.ms}, because the
+   * group removes a member whose rebalance takes the whole interval.
    */
   private static final int POLL_INTERVAL_DIVISOR = 4;
 

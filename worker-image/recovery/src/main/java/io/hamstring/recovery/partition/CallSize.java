@@ -81,9 +81,9 @@ public final class CallSize {
   }
 
   /**
-   * Reduces the size to at most its initial value when the partition is lost. During a search for a
-   * failing record, the size is kept instead. The search can then continue if the partition is
-   * reassigned to this worker, for example after a sidecar crash.
+   * Reduces the size to at most its initial value when the partition is unassigned. During a search
+   * for a failing record, the size is kept instead. The search can then continue if the partition
+   * is reassigned to this worker, for example after a sidecar crash.
    */
   void suspend() {
     size = searchEnd == NO_SEARCH ? Math.min(size, firstSize) : size;

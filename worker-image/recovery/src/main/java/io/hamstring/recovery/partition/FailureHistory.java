@@ -17,9 +17,9 @@ import java.util.TreeMap;
  *
  * <p>A record is <em>undecided</em> if the stage cannot tell whether the record or a service caused
  * its failure. Isolating such a record is costly, so it is remembered across outages. It is also
- * remembered when the partition is lost and reassigned to this worker, because a worker leaves its
- * group while its sidecar restarts. A record involved in a sidecar crash is retried while no other
- * call runs, because a crash fails all running calls.
+ * remembered when the partition is unassigned and later returns to this worker, because a worker
+ * leaves its group while its sidecar restarts. A record involved in a sidecar crash is retried
+ * while no other call runs, because a crash fails all running calls.
  */
 public final class FailureHistory {
 
@@ -79,8 +79,8 @@ public final class FailureHistory {
   private long refusedEnd = NONE;
 
   /**
-   * The committed offset at the time the partition was lost; {@link #NONE} once the partition has
-   * resumed.
+   * The committed offset at the time the partition was unassigned; {@link #NONE} once the partition
+   * has resumed.
    */
   private long suspendedAt = NONE;
 
@@ -325,8 +325,8 @@ public final class FailureHistory {
   // Assignments
 
   /**
-   * Resets the history when the partition is lost. Only the undecided records are kept for {@link
-   * #resumeAt}, along with {@code wait} if it refers to one of them.
+   * Resets the history when the partition is unassigned. Only the undecided records are kept for
+   * {@link #resumeAt}, along with {@code wait} if it refers to one of them.
    *
    * @param wait why a record blocks the partition, or null
    */
@@ -344,8 +344,8 @@ public final class FailureHistory {
   }
 
   /**
-   * Whether {@code offset} is below the offset that was committed when the partition was lost,
-   * which means that the group's offset was moved back in the meantime.
+   * Whether {@code offset} is below the offset that was committed when the partition was
+   * unassigned, which means that the group's offset was moved back in the meantime.
    */
   boolean isRewoundTo(long offset) {
     return offset < suspendedAt;
@@ -353,8 +353,8 @@ public final class FailureHistory {
 
   /**
    * Forgets the failures before {@code offset}, where the partition resumes after a reassignment.
-   * If a record at or after that offset was blocking the partition when it was lost, returns the
-   * reason to report again.
+   * If a record at or after that offset was blocking the partition when it was unassigned, returns
+   * the reason to report again.
    */
   Optional<PartitionWait> resumeAt(long offset) {
     records.headMap(offset).clear();

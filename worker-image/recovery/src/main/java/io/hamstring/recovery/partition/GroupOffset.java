@@ -62,8 +62,8 @@ public final class GroupOffset {
   }
 
   /**
-   * The committed position. Null if the group had no usable offset for the partition, until this
-   * worker has committed one.
+   * The committed position. Null until the group's offset has been looked up. If the group had no
+   * usable offset, null until this worker has committed one.
    */
   public Position committed() {
     return committed;

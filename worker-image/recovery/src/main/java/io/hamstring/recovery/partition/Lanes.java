@@ -197,8 +197,8 @@ final class Lanes {
     call.outcome = outcome;
     call.outcomeBytes = bytes;
     outcomeBytes += bytes;
-    // Only a failure of the first call can indicate an outage. A later failed call is passed to
-    // this method only if its record is known to be at fault.
+    // A failed call other than the first reaches this method only if its record is known to be at
+    // fault, so it does not count as a sign of an outage.
     if (call.hasResult() || !isFirst(call)) {
       failing.remove(call);
     } else {

@@ -52,7 +52,7 @@ final class PartitionSeeker {
   private final Map<PartitionState, LogEnd> suspectEnds = new HashMap<>();
 
   /**
-   * The partitions whose committed leader epoch does not belong to this log, for example because
+   * The partitions whose committed leader epoch might not belong to this log, for example because
    * another client committed it. The consumer may report a false truncation for them.
    */
   private final Set<PartitionState> foreignEpochs = new HashSet<>();
@@ -134,8 +134,8 @@ final class PartitionSeeker {
    */
   boolean positionLost(ConsumerClient consumer, PartitionState state, long offset) {
     if (foreignEpochs.remove(state) && offset < state.position().offset()) {
-      // The truncation may be false, because the committed leader epoch is not from this log. Seek
-      // to the current position; the consumer reports a real truncation again.
+      // The truncation may be false, because the committed leader epoch might not be from this log.
+      // Seek to the current position; the consumer reports a real truncation again.
       consumer.seek(state.partition, state.position());
       return false;
     }
@@ -176,8 +176,8 @@ final class PartitionSeeker {
   /**
    * Starts the new partitions whose offsets the member's coordinator confirms.
    *
-   * @param mustPark whether to pause the partitions that still have no response at a placeholder
-   *     position; see {@link #park}
+   * @param mustPark whether to {@link #park} the partitions that still have no response, and report
+   *     them as waiting; see {@link #competesWithPolls}
    * @return the descriptions of lost records; empty if the coordinator has not responded
    */
   Optional<List<String>> startConfirmed(

@@ -48,7 +48,8 @@ public record PartitionSettings(
     var batch = settings.effectiveBatchLimits(stageLimits);
     boolean hasStageLimits = stageLimits.size() != null || stageLimits.timeout() != null;
     // With group commit, several batches share a transaction, so small batches are cheap. A batch
-    // then waits for more records only if the user has configured a timeout.
+    // then waits for more records only if the user has configured a timeout, or the stage sets its
+    // own batch size or timeout.
     boolean hasOwnTimeout =
         !batch.timeout().isZero()
             && !batch.timeout().equals(BatchSettings.DEFAULT_LIMITS.timeout());
