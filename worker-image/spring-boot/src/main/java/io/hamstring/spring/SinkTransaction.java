@@ -89,8 +89,9 @@ final class SinkTransaction implements OpenTransaction {
   }
 
   /**
-   * Flushes and clears the JPA session between two records. A query or a JDBC template can change
-   * rows without the session's knowledge, which would leave its entities stale.
+   * Flushes the JPA session between two records, and clears it unless transaction listeners are
+   * pending. A query or a JDBC template can change rows without the session's knowledge, which
+   * would leave its entities stale.
    */
   @Override
   public void betweenRecords() {

@@ -56,8 +56,9 @@ record TreeOrder<E>(Comparator<E> comparator, Function<E, byte[]> key, Rank<E> r
   }
 
   /**
-   * The key prefix shared by {@code first}, {@code last} and all elements in between. Ranks are
-   * computed from the bytes after this prefix.
+   * The key prefix shared by {@code first}, {@code last} and all elements in between, up to {@link
+   * #MAX_PREFIX} bytes. Empty if both keys fit in a rank's eight bytes. Ranks are computed from the
+   * bytes after this prefix.
    */
   byte[] commonPrefix(E first, E last) {
     var from = key.apply(first);

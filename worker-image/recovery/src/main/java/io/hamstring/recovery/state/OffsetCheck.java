@@ -17,8 +17,8 @@ import java.util.Set;
 
 /**
  * Checks whether a partition's committed offset was rolled back along with its truncated changelog.
- * If so, the offset and the changelog in Kafka still match, and the worker must restart from them.
- * If not, the worker rewrites the changelog from memory. Used by the loop thread only.
+ * If so, the state in Kafka takes precedence, and the worker must restart from that state. If not,
+ * the worker rewrites the changelog from memory. Used by the loop thread only.
  */
 final class OffsetCheck {
 

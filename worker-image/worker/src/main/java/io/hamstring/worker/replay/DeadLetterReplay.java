@@ -75,7 +75,10 @@ public final class DeadLetterReplay {
                 .toList());
   }
 
-  /** Wraps the loop's consumer so that it returns only the dead letters to reprocess. */
+  /**
+   * Wraps the loop's consumer so that it filters out the dead letters that are not to be
+   * reprocessed. Records of other topics pass unchanged.
+   */
   public ConsumerClient decorate(ConsumerClient consumer) {
     return range == null ? consumer : new FilteringConsumer(consumer, this::filter);
   }

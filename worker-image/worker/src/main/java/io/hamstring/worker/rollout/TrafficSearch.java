@@ -15,15 +15,16 @@ import java.util.function.Supplier;
  * samples the offsets of the whole group. Either the stage has no traffic at all, or the worker
  * must take over a busy partition from another member.
  *
- * <p>A partition is busy if its offsets change. A slow stage's offsets rarely change, so a
- * partition with a backlog also counts as busy until the commit timeout has passed.
+ * <p>A partition is busy if its offsets change. A slow stage's offsets rarely change. If no
+ * partition is busy, a partition with a backlog therefore counts as busy until the commit timeout
+ * has passed.
  */
 final class TrafficSearch {
 
   /**
    * The interval between samples of the group's offsets. If nothing changes for this long, the
-   * partitions count as quiet. It is longer than the heartbeat interval, within which a new member
-   * receives its partitions.
+   * partitions without a backlog count as quiet. It is longer than the heartbeat interval, within
+   * which a new member receives its partitions.
    */
   private static final Duration QUIET_TIME = Duration.ofSeconds(7);
 

@@ -31,10 +31,11 @@ record TrialCriteria(
   /**
    * Derives the criteria from the rollout ConfigMap.
    *
-   * <p>After a failure, the worker immediately applies the strict criteria of {@link
-   * Verdict#PENDING}, because a short retrial could end before the kubelet updates the ConfigMap.
-   * The usual criteria apply again once the ConfigMap shows that the operator has excused the
-   * failure, meaning that the record itself may be bad.
+   * <p>If the operator judges failures ({@link Flag#JUDGED}), the worker applies the strict
+   * criteria of {@link Verdict#PENDING} immediately after a failure: five minutes without
+   * tolerance. It does not wait for the verdict, because a short retrial could end before the
+   * kubelet updates the ConfigMap. The usual criteria apply again once the ConfigMap shows that the
+   * operator has excused the failure, meaning that the record itself may be bad.
    *
    * @param failed the latest record on which this worker has failed
    */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Determines from a worker's reports whether its version passes the canary trial. A version passes
  * if it commits an output or a delivery, and then runs for the trial duration without failures. A
  * stage that only drops records has no output, so it must have traffic for at least {@link
- * #REQUIRED_TRAFFIC_TIME}. Times are measured from the start of the worker.
+ * #REQUIRED_TRAFFIC_TIME}. Times are measured from the start of the {@link VersionTrial}.
  */
 final class VersionProof {
 

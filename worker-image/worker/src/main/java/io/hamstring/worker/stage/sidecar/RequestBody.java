@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The JSON body of a request. It is written record by record, and a record that exceeds the size
- * limit is removed again.
+ * The JSON body of a request. It is written record by record, and a record that makes the body
+ * exceed its size limit is removed again.
  */
 final class RequestBody {
 
