@@ -47,7 +47,7 @@ public final class RecordJson {
 
   /**
    * Parses a JSON line into a record. A key or value that is a JSON string becomes its UTF-8 bytes,
-   * and any other JSON value becomes its JSON text.
+   * JSON null becomes null, and any other JSON value becomes its JSON text.
    *
    * @throws IllegalArgumentException if the line is not a valid record; the message has the remedy
    */

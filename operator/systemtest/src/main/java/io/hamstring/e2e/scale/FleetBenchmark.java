@@ -21,8 +21,8 @@ final class FleetBenchmark {
   private static final int EDITS = 100;
 
   /**
-   * The time limit for fencing a dead worker. It is a tenth of the 45-second session timeout, which
-   * is how long Kafka would take to remove the worker without fencing.
+   * The time limit for fencing a dead worker. It is a tenth of Kafka's default session timeout of
+   * 45 seconds, after which a broker removes a dead worker without fencing.
    */
   private static final int MAX_FENCING_MILLIS = 4_500;
 

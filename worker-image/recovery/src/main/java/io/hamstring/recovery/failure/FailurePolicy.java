@@ -47,7 +47,8 @@ public final class FailurePolicy {
 
   /**
    * A record that fails with {@link FailureCause#UNDECIDED} is reported once it has used up its
-   * attempts, or at the latest after this time. The time limit matters if each attempt is slow.
+   * attempts, or when an attempt fails at least this long after the first one began. The time limit
+   * matters if each attempt is slow.
    */
   private static final Duration REPORT_UNDECIDED_AFTER = Duration.ofSeconds(20);
 

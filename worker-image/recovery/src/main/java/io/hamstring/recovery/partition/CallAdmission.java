@@ -106,8 +106,9 @@ public final class CallAdmission {
   }
 
   /**
-   * The number of records for the next call. For a partition without recent failures, this can be
-   * several batches, or one batch above the configured size.
+   * The number of records for the next call. A call on a processing thread can get several batches,
+   * or one batch above the configured size, unless the partition is replaying, retrying or
+   * committing record by record.
    */
   private int callSize(int maxRecords) {
     if (settings.hasKeyLanes() || partition.failures().of(partition.queue().peek()).isPresent()) {
