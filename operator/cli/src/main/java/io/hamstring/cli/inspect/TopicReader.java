@@ -243,12 +243,12 @@ final class TopicReader implements AutoCloseable {
 
   private static boolean completesInFirstResponseTime(KafkaFuture<?> answer)
       throws ExecutionException, InterruptedException {
-    return answer
-        .toCompletionStage()
-        .toCompletableFuture()
-        .handle((result, failure) -> true)
-        .completeOnTimeout(false, FIRST_RESPONSE.toMillis(), TimeUnit.MILLISECONDS)
-        .get();
+    try {
+      answer.get(FIRST_RESPONSE.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (java.util.concurrent.TimeoutException pending) {
+      return false;
+    }
   }
 
   /**
