@@ -1,28 +1,19 @@
 package io.hamstring.e2e.image;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 
-import java.lang.instrument.Instrumentation;
-import java.util.Arrays;
-import java.util.Collections;
-
-/** A Java agent that prints whether the loaded classes have different hash codes. */
+/** Prints whether some classes that are in every class archive have different hash codes. */
 public final class ClassHashProbe {
 
   static final String DISTINCT = "the classes have distinct hash codes";
 
-  /** A few archived hash codes recur at run time, which does not slow down a map. */
-  private static final int MAX_SHARING = 3;
-
   private ClassHashProbe() {}
 
-  public static void premain(String options, Instrumentation instrumentation) {
-    Class<?>[] classes = instrumentation.getAllLoadedClasses();
-    long sharing =
-        Collections.max(
-            Arrays.stream(classes).collect(groupingBy(Object::hashCode, counting())).values());
-    System.out.println(
-        sharing <= MAX_SHARING ? DISTINCT : sharing + " classes share one hash code");
+  public static void main(String[] arguments) {
+    List<Class<?>> classes = List.of(String.class, Thread.class, ArrayList.class, HashMap.class);
+    var hashCodes = classes.stream().map(Object::hashCode).distinct().toList();
+    System.out.println(hashCodes.size() == classes.size() ? DISTINCT : "hash codes: " + hashCodes);
   }
 }

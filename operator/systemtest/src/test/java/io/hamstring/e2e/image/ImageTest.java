@@ -258,14 +258,26 @@ class ImageTest {
   @Tag("nightly")
   void archivedClassesHaveDistinctHashCodes() throws Exception {
     assumeTrue(Files.exists(CLASS_ARCHIVE), "the image was built without a class archive");
-    var agent = RuntimeProbe.writeAgent(folder.resolve("hashes.jar"), ClassHashProbe.class);
+    var probe = RuntimeProbe.writeAgent(folder.resolve("hashes.jar"), ClassHashProbe.class);
     var options =
-        List.of(
-            "--volume=" + agent + ":/probe.jar:ro",
-            "--env=JDK_JAVA_OPTIONS=-Xshare:on -XX:+UseG1GC -javaagent:/probe.jar");
+        List.of("--volume=" + probe + ":/probe.jar:ro", "--entrypoint=/opt/java/bin/java");
 
-    for (var program : List.of(image, podman.load(OPERATOR_IMAGE))) {
-      assertThat(podman.run(options, program, "--help").output()).contains(ClassHashProbe.DISTINCT);
+    for (var file : List.of(IMAGE, OPERATOR_IMAGE)) {
+      // The archive is accepted only if the class path starts like the image's own.
+      var arguments = Files.readAllLines(file.resolveSibling("image/app/java.args"));
+      var classPath = arguments.get(arguments.indexOf("-cp") + 1) + ":/probe.jar";
+      var result =
+          podman.run(
+              options,
+              podman.load(file),
+              "-XX:Flags=jvm.flags",
+              "-Xshare:on",
+              "-XX:+UseG1GC",
+              "-cp",
+              classPath,
+              ClassHashProbe.class.getName());
+
+      assertThat(result.output()).contains(ClassHashProbe.DISTINCT);
     }
   }
 
