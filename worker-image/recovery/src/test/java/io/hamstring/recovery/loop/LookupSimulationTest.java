@@ -14,8 +14,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class LookupSimulationTest {
 
+  /** Not every seed exposes the wrong offset, so that test ignores a reduced number of seeds. */
+  private static final long DEFAULT_SEEDS = 8;
+
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("hamstring.simulation.seeds", 8));
+    return LongStream.range(0, Long.getLong("hamstring.simulation.seeds", DEFAULT_SEEDS));
   }
 
   @ParameterizedTest
@@ -26,7 +29,7 @@ class LookupSimulationTest {
 
   @Test
   void theSimulationNoticesThatTheLastStableOffsetIsNotEnough() {
-    assertThatThrownBy(() -> seeds().forEach(seed -> run(seed, true)))
+    assertThatThrownBy(() -> LongStream.range(0, DEFAULT_SEEDS).forEach(seed -> run(seed, true)))
         .hasMessageContaining("misses a row");
   }
 
