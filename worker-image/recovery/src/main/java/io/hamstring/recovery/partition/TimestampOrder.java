@@ -25,7 +25,7 @@ final class TimestampOrder {
   private static final long MAX_WAIT = Duration.ofMillis(500).toNanos();
 
   /**
-   * The longest time in nanoseconds that a ready partition is passed over. It then processes one
+   * The longest time in nanoseconds that a ready partition has to wait. It then processes one
    * record, even if other partitions have older records.
    */
   private static final long MAX_WITHOUT_TURN = Duration.ofSeconds(5).toNanos();
