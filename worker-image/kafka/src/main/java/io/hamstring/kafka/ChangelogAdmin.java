@@ -62,13 +62,13 @@ final class ChangelogAdmin {
    * @param logEnds for reading log ends; starts at only one second, because restores wait for this
    *     request
    */
-  record Timeouts(AdaptiveTimeout topics, AdaptiveTimeout ranges, AdaptiveTimeout logEnds) {
+  record Timeouts(AdaptiveTimeout topics, AdaptiveTimeout ranges, LeaderWait logEnds) {
 
     Timeouts() {
       this(
           new AdaptiveTimeout(Duration.ofSeconds(5)),
           new AdaptiveTimeout(Duration.ofSeconds(5)),
-          new AdaptiveTimeout(Duration.ofSeconds(1)));
+          new LeaderWait(Duration.ofSeconds(1)));
     }
   }
 
@@ -277,10 +277,7 @@ final class ChangelogAdmin {
   Map<Partition, LogEnd> logEnds(Set<Partition> changelogs) {
     var withLeader = new HashSet<>(changelogs);
     withLeader.removeAll(KafkaTypeConverter.fromKafka(withoutLeader));
-    long start = System.nanoTime();
-    var ends = KafkaOffsetReader.logEnds(admin, withLeader, timeouts.logEnds.get());
-    timeouts.logEnds.endedAfter(Duration.ofNanos(System.nanoTime() - start));
-    return ends;
+    return KafkaOffsetReader.logEnds(admin, withLeader, timeouts.logEnds);
   }
 
   private ListOffsetsResult listOffsets(

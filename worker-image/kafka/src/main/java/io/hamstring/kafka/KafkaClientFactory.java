@@ -335,7 +335,9 @@ public class KafkaClientFactory implements ClientFactory {
    * @param admin is closed with the consumer, or if there is none
    */
   private KafkaGroupConsumer newConsumer(Admin admin) {
+    Admin leaderAdmin = null;
     try {
+      leaderAdmin = Admin.create(clientProperties.admin());
       cleanUpPredecessors(admin);
       var properties = clientProperties.consumer(offersAllAssignors);
       offersAllAssignors = false;
@@ -348,6 +350,7 @@ public class KafkaClientFactory implements ClientFactory {
       return new KafkaGroupConsumer(
           consumer,
           offsetReader,
+          new OffsetSnapshotReader(offsetReader, leaderAdmin),
           currentLogEnds,
           inputTopicIds,
           pollSizeLimit,
@@ -363,6 +366,7 @@ public class KafkaClientFactory implements ClientFactory {
           bindMetrics(new KafkaClientMetrics(consumer, clientTag("consumer"))));
     } catch (RuntimeException failure) {
       AdminClients.close(admin);
+      Optional.ofNullable(leaderAdmin).ifPresent(AdminClients::close);
       throw authorizationHints().toFailedCall(KafkaOperation.OPEN_CONSUMER, failure);
     }
   }

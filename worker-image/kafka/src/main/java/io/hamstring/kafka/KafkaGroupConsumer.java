@@ -93,12 +93,14 @@ final class KafkaGroupConsumer implements ConsumerClient {
 
   /**
    * @param offsetReader is closed with this consumer
+   * @param snapshots is closed with this consumer
    * @param pollSizeLimit the deserializer of the consumer's values
    * @param maxKeptResponses how many responses the client may keep for paused partitions
    */
   KafkaGroupConsumer(
       Consumer<byte[], byte[]> consumer,
       KafkaOffsetReader offsetReader,
+      OffsetSnapshotReader snapshots,
       CurrentLogEndReader currentLogEnds,
       InputTopicIds topicIds,
       PollSizeLimit pollSizeLimit,
@@ -112,7 +114,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     this.consumer = consumer;
     this.memberOffsets = new MemberOffsetReader(consumer);
     this.offsetReader = offsetReader;
-    this.snapshots = new OffsetSnapshotReader(offsetReader);
+    this.snapshots = snapshots;
     this.currentLogEnds = currentLogEnds;
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
@@ -425,6 +427,7 @@ final class KafkaGroupConsumer implements ConsumerClient {
     } finally {
       topicIds.clear();
       offsetReader.close();
+      snapshots.close();
       closeMetrics.run();
     }
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,13 +48,39 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
   /** Leaves out partitions without a leader. One that does not exist is empty. */
   Map<Partition, OffsetSnapshot.Range> rangesWithLeader(
       Set<Partition> partitions, Duration timeout) {
-    int millis = (int) timeout.toMillis();
+    return awaitAll(requestRanges(partitions, timeout, timeout));
+  }
+
+  /**
+   * Like {@link #rangesWithLeader(Set, Duration)}, but fails if a leader needs longer than {@code
+   * leaderWait}. The timeout limits only the search for the leaders.
+   */
+  Map<Partition, OffsetSnapshot.Range> rangesWithLeader(
+      Set<Partition> partitions, Duration timeout, LeaderWait leaderWait) {
+    var ranges = requestRanges(partitions, timeout, LeaderWait.MAX);
+    leaderWait.await(ranges.values());
+    if (!ranges.values().stream().allMatch(Future::isDone)) {
+      throw new TimeoutException("a leader of " + partitions + " has not responded in time");
+    }
+    return awaitAll(ranges);
+  }
+
+  private static <T> Map<Partition, T> awaitAll(Map<Partition, CompletableFuture<T>> requests) {
+    var responses = new HashMap<Partition, T>();
+    requests.forEach((partition, request) -> responses.put(partition, await(request)));
+    return responses;
+  }
+
+  /** Finds the leaders, and sends the requests to them without waiting for the responses. */
+  private Map<Partition, CompletableFuture<OffsetSnapshot.Range>> requestRanges(
+      Set<Partition> partitions, Duration searchTimeout, Duration leaderTimeout) {
     var names = partitions.stream().map(Partition::topic).distinct().toList();
     var described =
         admin
-            .describeTopics(names, new DescribeTopicsOptions().timeoutMs(millis))
+            .describeTopics(
+                names, new DescribeTopicsOptions().timeoutMs((int) searchTimeout.toMillis()))
             .topicNameValues();
-    var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
+    var ranges = new HashMap<Partition, CompletableFuture<OffsetSnapshot.Range>>();
     var withLeader = new HashSet<TopicPartition>();
     for (var partition : partitions) {
       var found =
@@ -59,19 +88,24 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
               .filter(one -> one.partition() == partition.number())
               .findFirst();
       if (found.isEmpty()) {
-        ranges.put(partition, new OffsetSnapshot.Range(0, 0));
+        ranges.put(partition, CompletableFuture.completedFuture(new OffsetSnapshot.Range(0, 0)));
       } else if (found.get().leader() != null && !found.get().leader().isEmpty()) {
         withLeader.add(KafkaTypeConverter.toKafka(partition));
       }
     }
+    int millis = (int) leaderTimeout.toMillis();
     var ends = listOffsets(withLeader, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED, millis);
     var highWatermarks =
         listOffsets(withLeader, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED, millis);
     for (var name : withLeader) {
-      long end = await(ends.partitionResult(name)).offset();
-      long highWatermark = Math.max(end, await(highWatermarks.partitionResult(name)).offset());
-      ranges.put(
-          KafkaTypeConverter.fromKafka(name), new OffsetSnapshot.Range(0, end, highWatermark));
+      var range =
+          responseOf(ends, name)
+              .thenCombine(
+                  responseOf(highWatermarks, name),
+                  (end, latest) ->
+                      new OffsetSnapshot.Range(
+                          0, end.offset(), Math.max(end.offset(), latest.offset())));
+      ranges.put(KafkaTypeConverter.fromKafka(name), range);
     }
     return ranges;
   }
@@ -146,17 +180,44 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
     return admin.listOffsets(requests, new ListOffsetsOptions(isolation).timeoutMs(millis));
   }
 
+  static CompletableFuture<ListOffsetsResultInfo> responseOf(
+      ListOffsetsResult result, TopicPartition partition) {
+    return result.partitionResult(partition).toCompletionStage().toCompletableFuture();
+  }
+
   /** The high watermarks of the partitions whose leaders respond in time. */
   static Map<Partition, LogEnd> logEnds(Admin admin, Set<Partition> partitions, Duration timeout) {
+    return logEndsOf(requestLogEnds(admin, partitions, timeout));
+  }
+
+  /** The high watermarks of the partitions whose leaders respond within {@code leaderWait}. */
+  static Map<Partition, LogEnd> logEnds(
+      Admin admin, Set<Partition> partitions, LeaderWait leaderWait) {
+    var requests = requestLogEnds(admin, partitions, LeaderWait.MAX);
+    leaderWait.await(requests.values());
+    requests.values().removeIf(request -> !request.isDone());
+    return logEndsOf(requests);
+  }
+
+  private static Map<Partition, CompletableFuture<ListOffsetsResultInfo>> requestLogEnds(
+      Admin admin, Set<Partition> partitions, Duration timeout) {
     var requests = new HashMap<TopicPartition, OffsetSpec>();
     partitions.forEach(one -> requests.put(KafkaTypeConverter.toKafka(one), OffsetSpec.latest()));
     var options =
         new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED).timeoutMs((int) timeout.toMillis());
     var answers = admin.listOffsets(requests, options);
+    var responses = new HashMap<Partition, CompletableFuture<ListOffsetsResultInfo>>();
+    partitions.forEach(
+        one -> responses.put(one, responseOf(answers, KafkaTypeConverter.toKafka(one))));
+    return responses;
+  }
+
+  private static Map<Partition, LogEnd> logEndsOf(
+      Map<Partition, CompletableFuture<ListOffsetsResultInfo>> requests) {
     var ends = new HashMap<Partition, LogEnd>();
-    for (var partition : partitions) {
+    for (var partition : requests.keySet()) {
       try {
-        var end = await(answers.partitionResult(KafkaTypeConverter.toKafka(partition)));
+        var end = await(requests.get(partition));
         ends.put(partition, new LogEnd(end.offset(), end.leaderEpoch().orElse(-1)));
       } catch (KafkaException unanswered) {
         LOG.debug("cannot read the high watermark of {}", partition, unanswered);

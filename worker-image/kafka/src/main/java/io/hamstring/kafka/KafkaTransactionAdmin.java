@@ -45,6 +45,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   private final WriteProblems writeProblems;
   private final Supplier<Map<Partition, Long>> written;
   private final Duration callTimeout;
+  private final LeaderWait leaderWait = new LeaderWait(Duration.ofSeconds(1));
   private Admin admin;
   private BrokerConnection coordinator;
   private boolean hasLostConnection;
@@ -172,8 +173,11 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
 
   @Override
   public Map<Partition, Range> ranges(Set<Partition> partitions, Duration timeout) {
-    var ranges = call(timeout, limit -> offsetReader().rangesWithLeader(partitions, limit));
-    if (timeout == null && ranges.size() < partitions.size()) {
+    if (timeout != null) {
+      return call(timeout, limit -> offsetReader().rangesWithLeader(partitions, limit, leaderWait));
+    }
+    var ranges = call(null, limit -> offsetReader().rangesWithLeader(partitions, limit));
+    if (ranges.size() < partitions.size()) {
       writeProblems.timedOut();
     }
     return ranges;

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -30,13 +31,13 @@ import org.apache.kafka.common.TopicPartition;
  * Reads {@link OffsetSnapshot}s. Thread-safe.
  *
  * <p>A worker that takes over a partition has to wait for this read. The reader therefore sends its
- * requests all at once. It also sends as few as possible, because an admin client has only one
- * request in flight per broker.
+ * requests all at once. An admin client has only one request in flight per broker, so a second
+ * client asks the partition leaders.
  *
  * <p>A slow leader does not hold up the snapshot. Its request continues, and a later read can use
  * the response.
  */
-final class OffsetSnapshotReader {
+final class OffsetSnapshotReader implements AutoCloseable {
 
   /**
    * How long a read waits for the offsets of a partition that has no leader according to the
@@ -53,7 +54,9 @@ final class OffsetSnapshotReader {
   private static final int LEADER_REQUESTS = 3;
 
   private final KafkaOffsetReader reader;
+  private final KafkaOffsetReader leaders;
   private final InputTopicDescriber describer;
+  private final LeaderWait slowLeaders = new LeaderWait(Duration.ZERO);
 
   /** The latest request for each partition, until a read has used its response. */
   private final Map<Partition, RangeRequest> openRequests = new ConcurrentHashMap<>();
@@ -106,8 +109,12 @@ final class OffsetSnapshotReader {
       CompletableFuture<Duration> ended,
       Map<Partition, RangeRequest> ranges) {}
 
-  OffsetSnapshotReader(KafkaOffsetReader reader) {
+  /**
+   * @param leaderAdmin the client for requests to partition leaders; is closed with this reader
+   */
+  OffsetSnapshotReader(KafkaOffsetReader reader, Admin leaderAdmin) {
     this.reader = reader;
+    this.leaders = new KafkaOffsetReader(leaderAdmin, reader.group(), reader.topics());
     this.describer = new InputTopicDescriber(reader.admin(), reader.topics());
   }
 
@@ -231,16 +238,16 @@ final class OffsetSnapshotReader {
     int millis = (int) timeout.toMillis();
     var names = KafkaTypeConverter.toKafka(partitions);
     var starts =
-        reader.listOffsets(names, OffsetSpec.earliest(), IsolationLevel.READ_COMMITTED, millis);
+        leaders.listOffsets(names, OffsetSpec.earliest(), IsolationLevel.READ_COMMITTED, millis);
     var ends =
-        reader.listOffsets(names, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED, millis);
+        leaders.listOffsets(names, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED, millis);
     var highWatermarks =
-        reader.listOffsets(names, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED, millis);
+        leaders.listOffsets(names, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED, millis);
     var requests = new HashMap<Partition, RangeRequest>();
     for (var name : names) {
-      var start = starts.partitionResult(name).toCompletionStage().toCompletableFuture();
-      var end = ends.partitionResult(name).toCompletionStage().toCompletableFuture();
-      var latest = highWatermarks.partitionResult(name).toCompletionStage().toCompletableFuture();
+      var start = KafkaOffsetReader.responseOf(starts, name);
+      var end = KafkaOffsetReader.responseOf(ends, name);
+      var latest = KafkaOffsetReader.responseOf(highWatermarks, name);
       var response =
           CompletableFuture.allOf(start, end, latest)
               .thenApply(all -> responseOf(start.join(), end.join(), latest.join()));
@@ -248,6 +255,7 @@ final class OffsetSnapshotReader {
           KafkaTypeConverter.fromKafka(name), new RangeRequest(response, topics, now, timeout));
     }
     openRequests.putAll(requests);
+    slowLeaders.observe(requests.values().stream().map(RangeRequest::response).toList());
     return requests;
   }
 
@@ -260,7 +268,9 @@ final class OffsetSnapshotReader {
   }
 
   private OffsetSnapshot collect(Read read, ReadLimits limits) {
-    var leaderWait = longer(limits.leaderWait(), await(read.ended).multipliedBy(LEADER_REQUESTS));
+    var minWait =
+        longer(limits.leaderWait(), limits.awaitsSlowLeaders() ? slowLeaders.get() : Duration.ZERO);
+    var leaderWait = longer(minWait, await(read.ended).multipliedBy(LEADER_REQUESTS));
     var topics = await(read.topics);
     var offsets = await(read.offsets);
     var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
@@ -314,6 +324,11 @@ final class OffsetSnapshotReader {
     return await(
         call.handle((result, failure) -> true)
             .completeOnTimeout(false, left, TimeUnit.NANOSECONDS));
+  }
+
+  @Override
+  public void close() {
+    leaders.close();
   }
 
   private static Duration longer(Duration left, Duration right) {

@@ -53,9 +53,9 @@ class OffsetSnapshotReaderTest {
           return broker.send(request);
         };
     relay = new BrokerRelay(kafka.broker().bootstrapServers(), null, recorder, threads);
-    var admin = Admin.create(Map.of("bootstrap.servers", relay.bootstrapServers()));
-    client = new KafkaOffsetReader(admin, group, List.of(partition.topic()));
-    reader = new OffsetSnapshotReader(client);
+    var servers = Map.<String, Object>of("bootstrap.servers", relay.bootstrapServers());
+    client = new KafkaOffsetReader(Admin.create(servers), group, List.of(partition.topic()));
+    reader = new OffsetSnapshotReader(client, Admin.create(servers));
     first = read();
     requests.clear();
   }
@@ -63,6 +63,7 @@ class OffsetSnapshotReaderTest {
   @AfterEach
   void close() throws IOException {
     client.close();
+    reader.close();
     relay.close();
     threads.shutdownNow();
   }

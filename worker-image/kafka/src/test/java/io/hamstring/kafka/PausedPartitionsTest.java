@@ -114,6 +114,7 @@ class PausedPartitionsTest {
                 new ByteArrayDeserializer(),
                 pollSizeLimit),
             reader,
+            new OffsetSnapshotReader(reader, reader.admin()),
             new CurrentLogEndReader(Map::of),
             new InputTopicIds(reader),
             pollSizeLimit,

@@ -104,7 +104,8 @@ public interface TransactionAdmin {
    * The offset range of each partition. A deleted partition has an empty range, and a partition
    * without a leader is omitted.
    *
-   * @param timeout null for the default timeout
+   * @param timeout null for the default timeout. With a timeout, a leader gets more than a second
+   *     only after it has responded late, so that a silent one does not hold up the caller.
    */
   Map<Partition, OffsetSnapshot.Range> ranges(Set<Partition> partitions, Duration timeout);
 

@@ -24,12 +24,6 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
 
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * How long to wait for a slow partition leader. Reading a log end can require a new connection
-   * and three round trips. The lookup does not wait for a partition without a leader.
-   */
-  private static final Duration LEADER_WAIT = Duration.ofSeconds(20);
-
   private final ConsumerClient consumer;
   private final Set<Partition> assigned;
   private final List<InputPosition> positions;
@@ -80,7 +74,9 @@ final class LogEndLookup implements Supplier<Map<Partition, Long>> {
     OffsetSnapshot snapshot;
     try {
       var timeout = AdaptiveTimeout.after(consumer.lastReadTime(), MIN_TIMEOUT);
-      snapshot = consumer.readOffsets(assigned, new ReadLimits(timeout, LEADER_WAIT));
+      snapshot =
+          consumer.readOffsets(
+              assigned, new ReadLimits(timeout, MIN_TIMEOUT).awaitingSlowLeaders());
     } catch (KafkaCallException unanswered) {
       return Map.of();
     }

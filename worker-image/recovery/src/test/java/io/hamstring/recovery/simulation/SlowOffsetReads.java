@@ -37,6 +37,7 @@ final class SlowOffsetReads {
   private OffsetSnapshot late;
 
   private long lateSentAt;
+  private boolean hasLeaderBeenLate;
 
   private record MemberRequest(
       Optional<Map<Partition, CommittedOffset>> response, long dueAt, long lastCallAt) {}
@@ -73,7 +74,8 @@ final class SlowOffsetReads {
             .multipliedBy(REQUESTS)
             .minusNanos(kafka.now() - lateSentAt);
     var wait = Collections.max(List.of(limits.leaderWait(), needed.multipliedBy(REQUESTS)));
-    if (untilRanges.compareTo(wait) > 0) {
+    if (untilRanges.compareTo(wait) > 0 && !(limits.awaitsSlowLeaders() && hasLeaderBeenLate)) {
+      hasLeaderBeenLate = true;
       client.takes(wait);
       return withRanges(current, Map.of(), Map.of());
     }
