@@ -4,12 +4,13 @@ import io.hamstring.e2e.scale.OperatorProcess.Sample;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Grows a fleet, restarts the operator and kills workers, and reports what each step costs. */
@@ -78,17 +79,21 @@ final class FleetBenchmark {
     out.printf(
         Locale.ROOT, "slowest fencing plus longest pause: %.0f ms%n", slowest + pauses.getMax());
     out.println("at the end: " + operator.size());
-    limits.check(
-        "from an edit to its Deployment, slowest, ms",
-        IntStream.range(0, EDITS).mapToLong(this::millisUntilApplied).max().orElseThrow(),
-        5_000);
+    edit();
     limits.requireAllMet();
   }
 
-  private long millisUntilApplied(int edit) {
-    long began = System.nanoTime();
-    fleet.scale(edit % options.pipelines, 2 + edit / options.pipelines);
-    return since(began).toMillis();
+  private void edit() throws IOException {
+    out.println("before the edits: " + operator.reconciliations());
+    var edits = new ArrayList<TimedEdit>();
+    for (int number = 0; number < EDITS; number++) {
+      edits.add(TimedEdit.run(number, options.pipelines, fleet, operator));
+    }
+    out.println("after the edits: " + operator.reconciliations());
+    edits.sort(Comparator.comparingLong(TimedEdit::millis).reversed());
+    out.println("median " + edits.get(EDITS / 2).describe());
+    edits.stream().limit(3).forEach(edit -> out.println("slow " + edit.describe()));
+    limits.check("from an edit to its Deployment, slowest, ms", edits.get(0).millis(), 5_000);
   }
 
   private void grow() {
@@ -163,13 +168,14 @@ final class FleetBenchmark {
     return options.hasSharedAdmin ? 1 : options.pipelines;
   }
 
-  private void restart() {
+  private void restart() throws IOException {
     long began = System.nanoTime();
     var old = operator.process().handle();
     old.destroy();
     Waiting.until("the end of the operator", CHECK_INTERVAL, () -> !old.isAlive());
     fleet.servers().onOperatorEnded();
     operator = OperatorProcess.await(fleet.client(), 1);
+    operator.logCollections();
     var ready =
         await("ready pipelines after the restart", sample -> sample.ready() == options.pipelines);
     long seconds = since(began).toSeconds();

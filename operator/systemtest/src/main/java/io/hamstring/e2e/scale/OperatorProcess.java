@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -68,8 +69,8 @@ record OperatorProcess(ContainerProcess process) {
   }
 
   Sample sample() {
-    try (var answer = METRICS.toURL().openStream()) {
-      var lines = new String(answer.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    try {
+      var lines = metrics();
       return new Sample(
           process.cpuSecondsWithoutCompiler(),
           sum(lines, "hamstring_cluster_poll_seconds_count", ""),
@@ -78,6 +79,24 @@ record OperatorProcess(ContainerProcess process) {
           pipelinesWith(lines, "Healthy"));
     } catch (IOException ended) {
       throw new UncheckedIOException("the operator has ended", ended);
+    }
+  }
+
+  /** How busy the operator's reconciliation threads are, as text. */
+  String reconciliations() throws IOException {
+    var lines = metrics();
+    var time = "operator_sdk_controllers_execution_reconcile_seconds";
+    return String.format(
+        Locale.ROOT,
+        "%.0f reconciliations queued or running; %.0f have ended, after %.1f s in total",
+        sum(lines, "operator_sdk_reconciliations_queue_size", ""),
+        sum(lines, time + "_count", ""),
+        sum(lines, time + "_sum", ""));
+  }
+
+  private static List<String> metrics() throws IOException {
+    try (var answer = METRICS.toURL().openStream()) {
+      return new String(answer.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     }
   }
 

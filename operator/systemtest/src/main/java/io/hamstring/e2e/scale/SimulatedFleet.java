@@ -33,7 +33,7 @@ record SimulatedFleet(
     IntStream.range(from, to).parallel().forEach(this::startWorkers);
   }
 
-  /** Edits the replicas of a pipeline's first stage, and waits until its Deployment has them. */
+  /** Edits the replicas of a pipeline's first stage. */
   void scale(int number, int replicas) {
     var name = FleetSpecs.nameOf(number);
     client
@@ -44,6 +44,10 @@ record SimulatedFleet(
             PatchContext.of(PatchType.JSON),
             "[{\"op\":\"replace\",\"path\":\"/spec/stages/0/replicas\",\"value\":%d}]"
                 .formatted(replicas));
+  }
+
+  void awaitScaled(int number, int replicas) {
+    var name = FleetSpecs.nameOf(number);
     var deployment =
         client
             .apps()
