@@ -54,10 +54,7 @@ class QuietStagesTest {
   private static final String ONE_PERCENT_BAD = "config: {rejected: '99[.]example'}";
 
   private static void installLastRelease() {
-    assertThat(Kubernetes.ROOT.resolve("target/released/hamstring-worker-image.tar"))
-        .as("the last release; build it with .ci/released --images")
-        .exists();
-    var chart = "target/released/" + TestOperator.CHART;
+    var chart = TestOperator.releasedChart();
     TestOperator.install(CLUSTER.kubernetes(), RELEASED, chart, RELEASED_VALUES);
     CLUSTER.createStages(RELEASED);
   }

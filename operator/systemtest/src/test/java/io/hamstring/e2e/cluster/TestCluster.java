@@ -14,6 +14,7 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -39,6 +40,7 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
 
   private final ThreadLocal<List<TestPipeline>> ofThisCase =
       ThreadLocal.withInitial(ArrayList::new);
+  private final Supplier<String> chart;
   private final String values;
   private Path folder;
   private Kubernetes kubernetes;
@@ -50,7 +52,17 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
 
   /** Takes further values for the chart. */
   TestCluster(String values) {
+    this(() -> TestOperator.CHART, values);
+  }
+
+  private TestCluster(Supplier<String> chart, String values) {
+    this.chart = chart;
     this.values = "rbac: {secrets: {default: [password, rejected]}, standby: true}, " + values;
+  }
+
+  /** A cluster that runs the last release until {@link #upgradeOperator}. */
+  static TestCluster withLastRelease() {
+    return new TestCluster(TestOperator::releasedChart, "");
   }
 
   /** Prints a step of a case. */
@@ -76,9 +88,13 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
     broker = Broker.startShared(kubernetes, folder);
     createPasswords();
     createStages("default");
-    TestOperator.install(kubernetes, "hamstring", TestOperator.CHART, values);
+    TestOperator.install(kubernetes, "hamstring", chart.get(), values);
     broker.awaitReady();
     report(name, "Kafka and the operator run");
+  }
+
+  void upgradeOperator() {
+    TestOperator.install(kubernetes, "hamstring", TestOperator.CHART, values);
   }
 
   void createPasswords() {

@@ -9,6 +9,14 @@ record TestOperator(Kubernetes kubernetes) {
 
   static final String CHART = "helm/hamstring-operator";
 
+  /** The chart of the last release. Fails unless its images are built. */
+  static String releasedChart() {
+    assertThat(Kubernetes.ROOT.resolve("target/released/hamstring-worker-image.tar"))
+        .as("the last release; build it with .ci/released --images")
+        .exists();
+    return "target/released/" + CHART;
+  }
+
   /** Installs or upgrades a release in the namespace of the same name. */
   static void install(Kubernetes kubernetes, String release, String chart, String values) {
     var command =
