@@ -59,16 +59,15 @@ final class ChangelogAdmin {
    *
    * @param topics for requests about a topic and its configuration
    * @param ranges for reading offset ranges; also limits one run of {@link ChangelogFetch}
-   * @param logEnds for reading log ends; starts at only one second, because restores wait for this
-   *     request
+   * @param logEnds for reading log ends, which restores wait for
    */
-  record Timeouts(AdaptiveTimeout topics, AdaptiveTimeout ranges, LeaderWait logEnds) {
+  record Timeouts(AdaptiveTimeout topics, AdaptiveTimeout ranges, LeaderWaits logEnds) {
 
     Timeouts() {
       this(
           new AdaptiveTimeout(Duration.ofSeconds(5)),
           new AdaptiveTimeout(Duration.ofSeconds(5)),
-          new LeaderWait(Duration.ofSeconds(1)));
+          new LeaderWaits());
     }
   }
 

@@ -31,7 +31,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,17 +51,13 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
   }
 
   /**
-   * Like {@link #rangesWithLeader(Set, Duration)}, but fails if a leader needs longer than {@code
-   * leaderWait}. The timeout limits only the search for the leaders.
+   * Like {@link #rangesWithLeader(Set, Duration)}, but also leaves out partitions whose leaders
+   * miss their waits. The timeout limits only the search for the leaders.
    */
   Map<Partition, OffsetSnapshot.Range> rangesWithLeader(
-      Set<Partition> partitions, Duration timeout, LeaderWait leaderWait) {
-    var ranges = requestRanges(partitions, timeout, LeaderWait.MAX);
-    leaderWait.await(ranges.values());
-    if (!ranges.values().stream().allMatch(Future::isDone)) {
-      throw new TimeoutException("a leader of " + partitions + " has not responded in time");
-    }
-    return awaitAll(ranges);
+      Set<Partition> partitions, Duration timeout, LeaderWaits leaderWaits) {
+    return awaitAll(
+        leaderWaits.ask(partitions, asked -> requestRanges(asked, timeout, LeaderWaits.MAX)));
   }
 
   private static <T> Map<Partition, T> awaitAll(Map<Partition, CompletableFuture<T>> requests) {
@@ -190,13 +185,11 @@ record KafkaOffsetReader(Admin admin, String group, List<String> topics) impleme
     return logEndsOf(requestLogEnds(admin, partitions, timeout));
   }
 
-  /** The high watermarks of the partitions whose leaders respond within {@code leaderWait}. */
+  /** The high watermarks of the partitions whose leaders respond within {@code leaderWaits}. */
   static Map<Partition, LogEnd> logEnds(
-      Admin admin, Set<Partition> partitions, LeaderWait leaderWait) {
-    var requests = requestLogEnds(admin, partitions, LeaderWait.MAX);
-    leaderWait.await(requests.values());
-    requests.values().removeIf(request -> !request.isDone());
-    return logEndsOf(requests);
+      Admin admin, Set<Partition> partitions, LeaderWaits leaderWaits) {
+    return logEndsOf(
+        leaderWaits.ask(partitions, asked -> requestLogEnds(admin, asked, LeaderWaits.MAX)));
   }
 
   private static Map<Partition, CompletableFuture<ListOffsetsResultInfo>> requestLogEnds(

@@ -45,7 +45,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   private final WriteProblems writeProblems;
   private final Supplier<Map<Partition, Long>> written;
   private final Duration callTimeout;
-  private final LeaderWait leaderWait = new LeaderWait(Duration.ofSeconds(1));
+  private final LeaderWaits leaderWaits = new LeaderWaits();
   private Admin admin;
   private BrokerConnection coordinator;
   private boolean hasLostConnection;
@@ -174,7 +174,8 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   @Override
   public Map<Partition, Range> ranges(Set<Partition> partitions, Duration timeout) {
     if (timeout != null) {
-      return call(timeout, limit -> offsetReader().rangesWithLeader(partitions, limit, leaderWait));
+      return call(
+          timeout, limit -> offsetReader().rangesWithLeader(partitions, limit, leaderWaits));
     }
     var ranges = call(null, limit -> offsetReader().rangesWithLeader(partitions, limit));
     if (ranges.size() < partitions.size()) {

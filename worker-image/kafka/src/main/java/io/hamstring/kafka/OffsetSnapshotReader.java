@@ -1,6 +1,7 @@
 package io.hamstring.kafka;
 
 import static io.hamstring.kafka.KafkaOffsetReader.await;
+import static io.hamstring.kafka.LeaderWaits.endsBy;
 
 import io.hamstring.recovery.client.AdaptiveTimeout;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
@@ -56,7 +56,7 @@ final class OffsetSnapshotReader implements AutoCloseable {
   private final KafkaOffsetReader reader;
   private final KafkaOffsetReader leaders;
   private final InputTopicDescriber describer;
-  private final LeaderWait slowLeaders = new LeaderWait(Duration.ZERO);
+  private final LeaderWaits slowLeaders = new LeaderWaits();
 
   /** The latest request for each partition, until a read has used its response. */
   private final Map<Partition, RangeRequest> openRequests = new ConcurrentHashMap<>();
@@ -231,6 +231,7 @@ final class OffsetSnapshotReader implements AutoCloseable {
       CompletableFuture<InputTopics> topics,
       long now) {
     var timeout = AdaptiveTimeout.after(limits.timeout(), limits.leaderWait());
+    timeout = limits.awaitsSlowLeaders() ? longer(timeout, LeaderWaits.MAX) : timeout;
     for (var partition : partitions) {
       var earlier = openRequests.get(partition);
       timeout = earlier == null ? timeout : longer(timeout, earlier.nextTimeout());
@@ -251,11 +252,12 @@ final class OffsetSnapshotReader implements AutoCloseable {
       var response =
           CompletableFuture.allOf(start, end, latest)
               .thenApply(all -> responseOf(start.join(), end.join(), latest.join()));
+      var partition = KafkaTypeConverter.fromKafka(name);
       requests.put(
-          KafkaTypeConverter.fromKafka(name), new RangeRequest(response, topics, now, timeout));
+          partition,
+          new RangeRequest(slowLeaders.measure(partition, response), topics, now, timeout));
     }
     openRequests.putAll(requests);
-    slowLeaders.observe(requests.values().stream().map(RangeRequest::response).toList());
     return requests;
   }
 
@@ -268,19 +270,20 @@ final class OffsetSnapshotReader implements AutoCloseable {
   }
 
   private OffsetSnapshot collect(Read read, ReadLimits limits) {
-    var minWait =
-        longer(limits.leaderWait(), limits.awaitsSlowLeaders() ? slowLeaders.get() : Duration.ZERO);
-    var leaderWait = longer(minWait, await(read.ended).multipliedBy(LEADER_REQUESTS));
+    var leaderWait = longer(limits.leaderWait(), await(read.ended).multipliedBy(LEADER_REQUESTS));
     var topics = await(read.topics);
     var offsets = await(read.offsets);
     var ranges = new HashMap<Partition, OffsetSnapshot.Range>();
     var leaderEpochs = new HashMap<Partition, Integer>();
     read.ranges.forEach(
         (partition, request) -> {
-          var wait = topics.hasLeader(partition) ? leaderWait : ELECTION_WAIT;
+          boolean hasLeader = topics.hasLeader(partition);
+          var wait = hasLeader ? leaderWait : ELECTION_WAIT;
           if (request.sentAt != read.sentAt && !request.fits(partition, topics)) {
             openRequests.remove(partition, request);
-          } else if (endsBy(request.response, read.sentAt + wait.toNanos())) {
+          } else if (hasLeader && limits.awaitsSlowLeaders()
+              ? slowLeaders.endsInTime(partition, request.response, read.sentAt, wait)
+              : endsBy(request.response, read.sentAt + wait.toNanos())) {
             take(partition, request)
                 .ifPresent(
                     response -> {
@@ -317,13 +320,6 @@ final class OffsetSnapshotReader implements AutoCloseable {
     }
     openRequests.remove(partition, request);
     return response;
-  }
-
-  private static boolean endsBy(CompletableFuture<?> call, long deadline) {
-    long left = Math.max(0, deadline - System.nanoTime());
-    return await(
-        call.handle((result, failure) -> true)
-            .completeOnTimeout(false, left, TimeUnit.NANOSECONDS));
   }
 
   @Override

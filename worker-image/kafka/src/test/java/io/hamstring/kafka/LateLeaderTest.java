@@ -1,7 +1,6 @@
 package io.hamstring.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerRelay;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,7 +71,7 @@ class LateLeaderTest {
     assertThat(changelogs.logEnds(Set.of(partition))).isEmpty();
     assertThat(changelogs.logEnds(Set.of(partition))).isEmpty();
 
-    assertThat(timeouts.logEnds().get()).isEqualTo(FIRST_WAIT);
+    assertThat(timeouts.logEnds().of(partition)).isEqualTo(FIRST_WAIT);
   }
 
   @Test
@@ -92,22 +90,19 @@ class LateLeaderTest {
 
   @Test
   void markerCheckDoesNotSpendItsTimeoutOnASilentLeader() {
-    var wait = new LeaderWait(FIRST_WAIT);
+    var wait = new LeaderWaits();
 
-    assertThatThrownBy(() -> reader.rangesWithLeader(Set.of(partition), TIMEOUT, wait))
-        .isInstanceOf(TimeoutException.class)
-        .hasMessageContaining("has not responded in time");
-    assertThat(wait.get()).isEqualTo(FIRST_WAIT);
+    assertThat(reader.rangesWithLeader(Set.of(partition), TIMEOUT, wait)).isEmpty();
+    assertThat(wait.of(partition)).isEqualTo(FIRST_WAIT);
   }
 
   @Test
   void slowLeaderGetsEnoughTimeForAMarkerCheck() {
     delay = SLOW_RESPONSE;
-    var wait = new LeaderWait(FIRST_WAIT);
+    var wait = new LeaderWaits();
 
     await()
         .atMost(TIMEOUT)
-        .ignoreException(TimeoutException.class)
         .until(
             () -> reader.rangesWithLeader(Set.of(partition), TIMEOUT, wait),
             Map.of(partition, RANGE)::equals);

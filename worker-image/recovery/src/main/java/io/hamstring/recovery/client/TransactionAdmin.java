@@ -104,8 +104,8 @@ public interface TransactionAdmin {
    * The offset range of each partition. A deleted partition has an empty range, and a partition
    * without a leader is omitted.
    *
-   * @param timeout null for the default timeout. With a timeout, a leader gets more than a second
-   *     only after it has responded late, so that a silent one does not hold up the caller.
+   * @param timeout null for the default timeout. With a timeout, a partition is also omitted if its
+   *     leader needs more than a second, unless that leader's previous response was slow too.
    */
   Map<Partition, OffsetSnapshot.Range> ranges(Set<Partition> partitions, Duration timeout);
 

@@ -227,7 +227,7 @@ public final class StartOffsetResolver {
       unanswered.awaitOffsets();
     }
     long number = ++requestNumber;
-    // Comparing the topic IDs alone takes one round trip instead of six.
+    // Comparing the topic IDs alone takes one round trip instead of three.
     boolean needsOffsets = seeker.awaitsPositions() || context.nanos() - nextTopicCheckAt >= 0;
     var requested = needsOffsets ? partitions.partitions() : Set.<Partition>of();
     var fetchedUpTo = new HashMap<PartitionState, Position>();
