@@ -57,7 +57,7 @@ class PreviousReleaseTest {
     awaitProven(unprepared, RELEASED_WORKER);
     for (var pipeline : both) {
       pipeline.traffic().drain();
-      pipeline.traffic().assertCatchesUp();
+      RecordChecks.assertOneOutputEach(pipeline.traffic().counts());
     }
   }
 
