@@ -147,8 +147,9 @@ public final class CallAdmission {
     if (settings.hasKeyLanes()) {
       return true;
     }
-    // A paused partition receives no more records, so its batch does not wait to fill up.
-    return partition.lanes.isEmpty()
+    // The lane can contain a call that has not started, because it has waited for its turn to run
+    // alone. A paused partition receives no more records, so its batch does not wait to fill up.
+    return partition.lanes.running() == 0
         && (settings.allowsPartialBatches()
             || partition.isPaused()
             || partition.isReplaying()

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -200,6 +201,26 @@ class FailureRuleTest {
                 failure
                     .reaction()
                     .contains("is held, with its partition paused, until the cause is fixed"));
+  }
+
+  @Test
+  void aRecordThatWasInACrashStartsAfterTheCallsOfOtherPartitions() {
+    var hasCrashed = new AtomicBoolean();
+    service =
+        batch -> {
+          if (batch.partition().number() == 1) {
+            scenario.caller().takes(Duration.ofSeconds(20), () -> {});
+          } else if (!hasCrashed.getAndSet(true)) {
+            throw UndecidedFailureException.ofCrash("the sidecar ended", null);
+          }
+        };
+    scenario.write(0, "crashes once");
+    scenario.write(1, "slow");
+    start(0);
+
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).hasSize(2);
   }
 
   @ParameterizedTest
