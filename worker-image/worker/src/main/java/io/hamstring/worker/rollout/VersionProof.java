@@ -95,6 +95,7 @@ final class VersionProof {
   private Duration trialStart;
   private Duration trialEnd;
   private Duration troubleSince;
+  private Duration lostWaitSince;
 
   VersionProof(Duration batchTimeout) {
     this.batchTimeout = batchTimeout;
@@ -187,6 +188,7 @@ final class VersionProof {
     isProven =
         trialEnd != null
             && report.recovery() == null
+            && lostWaitSince == null
             && waits.values().stream().allMatch(wait -> wait.since().compareTo(trialEnd) >= 0);
     var limit =
         Collections.max(
@@ -205,9 +207,7 @@ final class VersionProof {
     boolean waitsForTable =
         report.diagnostics().problem(WorkerProblem.Kind.LOOKUP_TABLE).isPresent();
     if (report.recovery() == null && !isRestoring(report)) {
-      if (hasLostLongWait(report, now)) {
-        restartTrial();
-      }
+      checkLostRecords(report, now);
       countWaits(judged, waitsForTable ? Duration.ZERO : elapsed, now);
     }
     // Pause the trial period only if commits have stopped. A stage that keeps committing is merely
@@ -336,16 +336,23 @@ final class VersionProof {
   }
 
   /**
-   * Whether a rebalance or a recovery took away records that had waited at least {@link
-   * #MAX_FAILURE_TIME} for a commit. The version may have been hanging on those records.
+   * Restarts the trial period if a rebalance or a recovery took away records on which the version
+   * may have been hanging. That is assumed once they have waited for {@link #MAX_FAILURE_TIME},
+   * unless the worker commits other records between their loss and that time.
    */
-  private boolean hasLostLongWait(WorkerReport report, Duration now) {
+  private void checkLostRecords(WorkerReport report, Duration now) {
     var lost = new HashMap<>(waits);
     report.partitions().stream()
         .filter(partition -> hasRecords(partition) || waitIn(partition).isEmpty())
         .forEach(partition -> lost.remove(partitionOf(partition)));
-    return lost.values().stream()
-        .anyMatch(wait -> now.minus(wait.since()).compareTo(MAX_FAILURE_TIME) >= 0);
+    var since =
+        Stream.concat(Stream.ofNullable(lostWaitSince), lost.values().stream().map(Wait::since))
+            .min(Duration::compareTo);
+    var isLong = since.filter(time -> now.minus(time).compareTo(MAX_FAILURE_TIME) >= 0).isPresent();
+    if (isLong) {
+      restartTrial();
+    }
+    lostWaitSince = isLong || hasCommittedSince(now) ? null : since.orElse(null);
   }
 
   private void countWaits(List<PartitionReport> busy, Duration elapsed, Duration now) {

@@ -111,6 +111,15 @@ class VersionTrialTest implements VersionTrial.Worker {
   }
 
   @Test
+  void hangIsNoProofIfItsPartitionWasTakenAwayAtOnce() {
+    process(1, 1);
+    run(2, HANGING);
+    run(60);
+
+    assertThat(trial.isPassed()).isFalse();
+  }
+
+  @Test
   void hangIsNoProofAfterAnOutageOfKafka() {
     process(1, 1);
     run(2, HANGING);
