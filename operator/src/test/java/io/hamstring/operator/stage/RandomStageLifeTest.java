@@ -183,10 +183,13 @@ class RandomStageLifeTest {
       }
       mendCluster();
       run(SECONDS_TO_SETTLE);
-      followAdviceToTryAgain();
-      followAdviceToTrust();
-      if (!trials.hasMissedABug()) {
-        checkEnd();
+      // After a missed bug, the simulation stands still and has no final state to check.
+      for (var step :
+          List.<Runnable>of(
+              this::followAdviceToTryAgain, this::followAdviceToTrust, this::checkEnd)) {
+        if (!trials.hasMissedABug()) {
+          step.run();
+        }
       }
     }
 

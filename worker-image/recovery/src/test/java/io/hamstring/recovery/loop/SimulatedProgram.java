@@ -52,7 +52,7 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
   private boolean hasSeenOutage;
 
   /** How often others have succeeded between two attempts, and their count at the latest. */
-  private record Proof(int times, long successes) {}
+  private record Proof(int times, long successes, long aborts) {}
 
   private record Lane(Partition partition, String name) {}
 
@@ -260,8 +260,11 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
     boolean mayBlock =
         worker.isOnTrial || simulation.limit.isReached(worker, record.partition(), record.offset());
     var known = hasFailedAlone && !mayBlock ? proofs.get(record.id()) : null;
-    int times = known == null ? 0 : known.times() + (known.successes() < successes ? 1 : 0);
-    proofs.put(record.id(), new Proof(times, successes));
+    // An abort drops the outcomes of parallel records, so the next call only repeats an attempt.
+    long aborts = worker.processingLoop.report().counters().aborts();
+    boolean isProven = known != null && known.successes() < successes && known.aborts() == aborts;
+    int times = known == null ? 0 : known.times() + (isProven ? 1 : 0);
+    proofs.put(record.id(), new Proof(times, successes, aborts));
     if (times > 2 * SimulatedStage.MAX_ATTEMPTS) {
       throw new SimulationError(record.id() + " is still tried although other records succeed");
     }

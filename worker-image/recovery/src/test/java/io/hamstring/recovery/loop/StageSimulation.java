@@ -17,6 +17,7 @@ import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.partition.PartitionPhase;
 import io.hamstring.recovery.partition.TestPartitions;
 import io.hamstring.recovery.simulation.RebalanceProtocol;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.Partition;
@@ -237,8 +238,10 @@ public final class StageSimulation implements SimulatedStage.Programs {
     stage.stopFaults();
     stage.workers().forEach(worker -> worker.isOnTrial = false);
     workload.mend(this);
+    // After repeated crashes, each record takes several commits, so slow commits require more time.
+    long maxSteps = MAX_STEPS_TO_REST * (1 + kafka.responseTimes.of(Request.COMMIT).toSeconds());
     for (int step = 0; !rules.isAtRest(stage); step++) {
-      if (step == MAX_STEPS_TO_REST) {
+      if (step == maxSteps) {
         throw new SimulationError(
             "the lag stays at " + kafka.lag() + " without faults; workers: " + stage.states());
       }
