@@ -260,7 +260,7 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
     boolean mayBlock =
         worker.isOnTrial || simulation.limit.isReached(worker, record.partition(), record.offset());
     var known = hasFailedAlone && !mayBlock ? proofs.get(record.id()) : null;
-    // An abort drops the outcomes of parallel records, so the next call only repeats an attempt.
+    // An abort drops the outcomes that are not committed, so the next call only repeats an attempt.
     long aborts = worker.processingLoop.report().counters().aborts();
     boolean isProven = known != null && known.successes() < successes && known.aborts() == aborts;
     int times = known == null ? 0 : known.times() + (isProven ? 1 : 0);

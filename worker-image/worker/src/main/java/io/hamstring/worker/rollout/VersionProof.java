@@ -292,6 +292,7 @@ final class VersionProof {
     goodInAttempt += good - goodRecords;
     goodRecords = good;
     committedAt = now;
+    lostWaitSince = null;
     return true;
   }
 
@@ -342,8 +343,9 @@ final class VersionProof {
    */
   private void checkLostRecords(WorkerReport report, Duration now) {
     var lost = new HashMap<>(waits);
+    // A partition without a committed offset was just assigned again, and has committed nothing.
     report.partitions().stream()
-        .filter(partition -> hasRecords(partition) || waitIn(partition).isEmpty())
+        .filter(one -> hasRecords(one) || one.committed() >= 0 && waitIn(one).isEmpty())
         .forEach(partition -> lost.remove(partitionOf(partition)));
     var since =
         Stream.concat(Stream.ofNullable(lostWaitSince), lost.values().stream().map(Wait::since))

@@ -120,6 +120,15 @@ class VersionTrialTest implements VersionTrial.Worker {
   }
 
   @Test
+  void hangIsNoProofWhileItsReassignedPartitionHasNoOffsetYet() {
+    process(1, 1);
+    run(20, HANGING);
+    run(1, partition(-1, null, null));
+
+    assertThat(trial.isPassed()).isFalse();
+  }
+
+  @Test
   void hangIsNoProofAfterAnOutageOfKafka() {
     process(1, 1);
     run(2, HANGING);
