@@ -44,12 +44,10 @@ class LateLeaderTest {
     partition = new Partition(kafka.createTopic(1), 0);
     kafka.write(partition.topic(), 0, "a", "b");
     BrokerRelay.Interceptor lateLeader =
-        (request, broker) -> {
-          if (ByteBuffer.wrap(request).getShort() == ApiKeys.LIST_OFFSETS.id) {
-            Thread.sleep(delay.toMillis());
-          }
-          return broker.send(request);
-        };
+        (request, broker) ->
+            ByteBuffer.wrap(request).getShort() == ApiKeys.LIST_OFFSETS.id
+                ? BrokerRelay.slowNetwork(delay).exchange(request, broker)
+                : broker.send(request);
     relay = new BrokerRelay(kafka.broker().bootstrapServers(), null, lateLeader, threads);
     var group = "group-of-" + partition.topic();
     kafka.setCommittedOffset(group, partition.topic(), 0, 1);
