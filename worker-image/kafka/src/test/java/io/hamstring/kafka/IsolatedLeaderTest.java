@@ -96,11 +96,11 @@ class IsolatedLeaderTest {
     var broker = kafka.broker();
     var first = start(broker, "first");
     try {
-      process(kafka, "before");
+      process(kafka, "before", first);
       try (var second = start(broker, "second")) {
         await().atMost(TIMEOUT).until(() -> kafka.memberCount("group") == 2);
         isolate.run();
-        process(kafka, "during");
+        process(kafka, "during", first);
         assertThat(second.report().partitions()).isEmpty();
         first.close();
         await()
@@ -113,7 +113,7 @@ class IsolatedLeaderTest {
         assertThat(second.report().diagnostics().offsetJumps()).isEmpty();
         // Kafka's consumer may keep requesting its metadata from the isolated broker.
         reconnect.run();
-        process(kafka, "after");
+        process(kafka, "after", second);
 
         assertThat(kafka.values(OUTPUT)).containsExactly("before", "during", "after");
       }
@@ -123,14 +123,17 @@ class IsolatedLeaderTest {
   }
 
   /** A new producer gets the current leader from its bootstrap server. */
-  private static void process(TestKafka kafka, String value) {
+  private static void process(TestKafka kafka, String value, ExactlyOnceProcessor owner) {
     var settings = new HashMap<>(settingsOf(kafka.broker()));
     settings.put("enable.idempotence", false);
     try (var producer =
         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
       KafkaOffsetReader.await(producer.send(new ProducerRecord<>(INPUT.topic(), value)));
     }
-    await().atMost(TIMEOUT).until(() -> kafka.values(OUTPUT).contains(value));
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> assertThat(kafka.values(OUTPUT)).as("%s", owner.report()).contains(value));
   }
 
   private static Map<Partition, LogEnd> cachedEnd(Admin admin) {

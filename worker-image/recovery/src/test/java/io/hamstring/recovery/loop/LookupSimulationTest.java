@@ -37,7 +37,7 @@ class LookupSimulationTest {
     var protocols = RebalanceProtocol.values();
     var table = new TableWrites(seed);
     table.topic.hidesOpenTransactions = hidesOpenTransactions;
-    StageSimulation.run(protocols[(int) (seed / 4 % protocols.length)], seed, table);
+    StageSimulation.runWithTable(protocols[(int) (seed / 4 % protocols.length)], seed, table);
     assertThat(table.checkedRecords).isGreaterThan(300);
   }
 }

@@ -181,11 +181,11 @@ public final class StageSimulation implements SimulatedStage.Programs {
    * @throws Error if a rule is violated
    */
   public static PathCounts run(RebalanceProtocol protocol, long seed) {
-    return run(protocol, seed, null);
+    return runWithTable(protocol, seed, null);
   }
 
   /** Runs the simulation for a stage that reads this lookup table. */
-  static PathCounts run(RebalanceProtocol protocol, long seed, TableWrites table) {
+  static PathCounts runWithTable(RebalanceProtocol protocol, long seed, TableWrites table) {
     var simulation = new StageSimulation(protocol, seed, table);
     simulation.runWithFaults();
     simulation.runUntilRest();
