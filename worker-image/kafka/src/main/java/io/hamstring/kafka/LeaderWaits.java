@@ -17,7 +17,7 @@ import java.util.function.Function;
  * How long a repeated read waits for the leader of each partition. Thread-safe.
  *
  * <p>A request continues after its read has stopped waiting. Only a late response makes the next
- * read wait longer, so a leader that stays silent costs a read at most one second.
+ * read wait longer, so a leader that stays silent adds no time to the shortest wait.
  */
 final class LeaderWaits {
 
