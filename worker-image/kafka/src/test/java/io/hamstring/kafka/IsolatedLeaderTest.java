@@ -15,14 +15,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +64,7 @@ class IsolatedLeaderTest {
         Stream.of("__transaction_state", "__consumer_offsets", OUTPUT)
             .forEach(name -> topics.add(new NewTopic(name, Map.of(0, healthy))));
         topics.add(
-            new NewTopic(INPUT.topic(), Map.of(0, List.of(stale, controller, healthy.get(1)))));
+            new NewTopic(INPUT.topic(), Map.of(0, List.of(controller, stale, healthy.get(1)))));
         admin.createTopics(topics).all().get();
         await().atMost(TIMEOUT).until(() -> !cachedEnd(admin).isEmpty());
         var currentLogEnds = new CurrentLogEndReader(() -> settingsOf(cluster.node(stale)));
@@ -69,6 +72,7 @@ class IsolatedLeaderTest {
         try (var kafka = TestKafka.connect(cluster.node(controller))) {
           handOver(
               kafka,
+              () -> moveLeader(admin, List.of(stale, controller, healthy.get(1))),
               () -> {
                 network.isolate(stale);
                 await()
@@ -76,11 +80,11 @@ class IsolatedLeaderTest {
                     .pollInterval(Duration.ofSeconds(1))
                     .until(
                         () ->
-                            new LogEnd(1, 1)
+                            new LogEnd(1, 2)
                                 .equals(currentLogEnds.verify(Set.of(INPUT)).get(INPUT)));
               },
               () -> {
-                assertThat(cachedEnd(admin)).containsEntry(INPUT, new LogEnd(1, 0));
+                assertThat(cachedEnd(admin)).containsEntry(INPUT, new LogEnd(1, 1));
                 network.reconnect(stale);
               });
         }
@@ -91,12 +95,19 @@ class IsolatedLeaderTest {
     }
   }
 
-  /** Each worker caches the leaders of all partitions before it joins the group. */
-  private void handOver(TestKafka kafka, Runnable isolate, Runnable reconnect) throws IOException {
+  /**
+   * Each worker caches the leaders of all partitions before it joins the group.
+   *
+   * <p>Kafka's consumer requests metadata only from brokers to which it is connected. The first
+   * worker therefore starts at a leader that stays healthy, from which it can learn the new one.
+   */
+  private void handOver(TestKafka kafka, Runnable moveLeader, Runnable isolate, Runnable reconnect)
+      throws IOException {
     var broker = kafka.broker();
     var first = start(broker, "first");
     try {
       process(kafka, "before", first);
+      moveLeader.run();
       try (var second = start(broker, "second")) {
         await().atMost(TIMEOUT).until(() -> kafka.memberCount("group") == 2);
         isolate.run();
@@ -120,6 +131,15 @@ class IsolatedLeaderTest {
     } finally {
       first.close();
     }
+  }
+
+  /** Makes the first replica the input's leader, and waits until the admin client has cached it. */
+  private static void moveLeader(Admin admin, List<Integer> replicas) {
+    var partition = KafkaTypeConverter.toKafka(INPUT);
+    var target = Optional.of(new NewPartitionReassignment(replicas));
+    KafkaOffsetReader.await(admin.alterPartitionReassignments(Map.of(partition, target)).all());
+    KafkaOffsetReader.await(admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).all());
+    await().atMost(TIMEOUT).until(() -> new LogEnd(1, 1).equals(cachedEnd(admin).get(INPUT)));
   }
 
   /** A new producer gets the current leader from its bootstrap server. */
