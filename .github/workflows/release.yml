@@ -1,6 +1,6 @@
 # Publishes the release of a tag such as v0.7.0. The repository needs two variables: REGISTRY, where images and chart go, such as
 # registry.example/team, and MAVEN_REPOSITORY, the URL for the Java libraries. If the registry does not accept the job's own
-# token, the secret REGISTRY_PASSWORD is needed, too. The variable BASE_IMAGE can name another base image with Java.
+# token, set the variable REGISTRY_USERNAME and the secret REGISTRY_PASSWORD. The variable BASE_IMAGE can name another base image with Java.
 # For the libraries, the secrets MAVEN_USERNAME and MAVEN_PASSWORD have the account; only GitHub Packages needs none. MAVEN_GPG_KEY and
 # MAVEN_GPG_PASSPHRASE sign them. CONTRIBUTING.md says what Maven Central needs. If the job publish fails, run it again.
 name: release
@@ -87,7 +87,7 @@ jobs:
       - run: target/tools/bin/crane auth login "${REGISTRY%%/*}" --username "$USER" --password "$PASSWORD"
         env:
           REGISTRY: ${{ vars.REGISTRY }}
-          USER: ${{ github.actor }}
+          USER: ${{ vars.REGISTRY_USERNAME || github.actor }}
           PASSWORD: ${{ secrets.REGISTRY_PASSWORD || github.token }}
       - run: .ci/release "${GITHUB_REF_NAME#v}" "$REGISTRY" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$MAVEN_REPOSITORY" images/amd64 images/arm64
         env:

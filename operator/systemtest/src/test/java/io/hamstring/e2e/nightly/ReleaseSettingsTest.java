@@ -1,6 +1,7 @@
 package io.hamstring.e2e.nightly;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -47,6 +48,21 @@ class ReleaseSettingsTest {
   void wrongSettingIsNamed(String version, String registry, String maven, String message)
       throws Exception {
     assertThat(check(version, registry, maven, 1)).contains(message);
+  }
+
+  @Test
+  void mavenCentralRequiresProjectMetadata() throws Exception {
+    var central = "https://maven.example/api/v1/publisher/";
+    var pom = project.resolve("pom.xml");
+    Files.writeString(pom, "  <scm>\n    <url>https://source.example</url>\n  </scm>\n", APPEND);
+
+    assertThat(check("1.2.3", "registry.example", central, 1))
+        .contains("needs <url>", "needs <developers>")
+        .doesNotContain("needs <scm>");
+
+    Files.writeString(pom, "  <url>https://project.example</url>\n  <developers>\n", APPEND);
+
+    assertThat(check("1.2.3", "registry.example", central, 0)).isEqualTo("new\n");
   }
 
   @Test
