@@ -53,8 +53,9 @@ if [ "${release:-17}" -ge 26 ]; then
     *) heap='-Xmx254m -XX:InitialHeapSize=154m' ;;
   esac
 fi
-# A table of a million rows requires the heap of a pod with a memory limit of 2Gi.
-[ "${1:-}" != lookup ] || heap='-Xmx1352m -XX:InitialHeapSize=820m'
+# A table of a million rows requires the heap of a pod with a memory limit of 2Gi. By default, a full collection leaves up to
+# 5% of garbage in place, which would count as live heap.
+[ "${1:-}" != lookup ] || heap='-Xmx1352m -XX:InitialHeapSize=820m -XX:MarkSweepDeadRatio=0'
 # shellcheck disable=SC2086
 exec "$java" $heap -XX:+UseSerialGC -XX:-UsePerfData "-XX:Flags=$root/worker-image/image/compiler.flags" \
   ${BENCH_JAVA_OPTIONS:-} \

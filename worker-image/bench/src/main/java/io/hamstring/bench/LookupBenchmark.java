@@ -22,6 +22,7 @@ import io.hamstring.bench.workload.Merchants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,14 +81,35 @@ record LookupBenchmark(
 
   /**
    * Measures the startup time and heap for several table sizes. The one-row table shows the fixed
-   * startup cost.
+   * startup cost, and is the baseline for the heap. An idle JVM would be a wrong baseline, because
+   * the objects of a stopped candidate can stay reachable until the next one starts.
    */
   void load() throws IOException {
+    var bySize = new LinkedHashMap<Integer, Rounds<Load>>();
+    for (int size : List.of(10 * rows, rows, 1)) {
+      bySize.put(size, loadRounds(size));
+    }
+    var baseline = bySize.get(1);
+    bySize.forEach(
+        (size, rounds) -> {
+          for (var name : rounds.candidates()) {
+            print(
+                "%s starts with %,d rows in %.2f s, and keeps %.1f MiB more than with one row",
+                name,
+                size,
+                rounds.median(name, Load::seconds),
+                rounds.median(name, LookupBenchmark::mebibytes)
+                    - baseline.median(name, LookupBenchmark::mebibytes));
+          }
+        });
+  }
+
+  private Rounds<Load> loadRounds(int size) throws IOException {
     var measurement = new TableLoadMeasurement(broker, folder, ORDERS);
     var runner =
         runner(
             run -> 1 / run.seconds(),
-            (Load run) -> format("%8.2f s, %7.1f MiB", run.seconds(), mebibytes(run)));
+            (Load run) -> format("%8.2f s, %7.1f MiB in the JVM", run.seconds(), mebibytes(run)));
     var turns =
         new Schedule(
             0,
@@ -95,26 +117,16 @@ record LookupBenchmark(
             Math.min(LOAD_ROUNDS, schedule.rounds()),
             Duration.ZERO,
             Duration.ZERO);
-    for (int size : List.of(10 * rows, rows, 1)) {
-      var merchants = filledTable(size);
-      var candidates = new LookupCandidates(merchants, clients);
-      var entries =
-          List.of(candidates.table(), candidates.streams()).stream()
-              .map(
-                  candidate ->
-                      new Entry<>(
-                          candidate.name(), time -> measurement.measure(candidate, merchants)))
-              .toList();
-      var rounds = new Rounds<>(runner.run(entries, turns), Load::candidate);
-      for (var name : rounds.candidates()) {
-        print(
-            "%s starts with %,d rows in %.2f s, and keeps %.1f MiB",
-            name,
-            size,
-            rounds.median(name, Load::seconds),
-            rounds.median(name, LookupBenchmark::mebibytes));
-      }
-    }
+    var merchants = filledTable(size);
+    var candidates = new LookupCandidates(merchants, clients);
+    var entries =
+        List.of(candidates.table(), candidates.streams()).stream()
+            .map(
+                candidate ->
+                    new Entry<>(
+                        candidate.name(), time -> measurement.measure(candidate, merchants)))
+            .toList();
+    return new Rounds<>(runner.run(entries, turns), Load::candidate);
   }
 
   private static double mebibytes(Load run) {

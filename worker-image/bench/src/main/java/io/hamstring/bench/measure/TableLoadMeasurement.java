@@ -10,15 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Measures how long a candidate takes to start with a lookup table, and how much heap it keeps. */
-public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input, long heapBefore) {
-
-  /**
-   * Measures the heap once, as the baseline for all runs. Measuring it before each run would be
-   * wrong, because a stopped candidate's table can stay reachable for a while.
-   */
-  public TableLoadMeasurement(BenchBroker broker, Path folder, Input input) {
-    this(broker, folder, input, liveHeap());
-  }
+public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input) {
 
   private static final int ORDERS = 60;
 
@@ -26,7 +18,7 @@ public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input,
    * The result of one run.
    *
    * @param seconds from the start until the first orders are committed
-   * @param heapBytes live objects that the candidate has added, including its Kafka clients
+   * @param heapBytes live objects of the whole JVM while the candidate runs
    */
   public record Load(String candidate, double seconds, long heapBytes) {}
 
@@ -41,7 +33,7 @@ public record TableLoadMeasurement(BenchBroker broker, Path folder, Input input,
     try (running) {
       CandidateRun.awaitThat("it commits", () -> run.committedRecords() == ORDERS);
       double seconds = (System.nanoTime() - began) / 1e9;
-      result = new Load(candidate.name(), seconds, liveHeap() - heapBefore);
+      result = new Load(candidate.name(), seconds, liveHeap());
     }
     run.finish(merchants.newCheck(input));
     broker.deleteTopics(List.of(topic));
