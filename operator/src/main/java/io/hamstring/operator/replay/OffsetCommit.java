@@ -61,8 +61,13 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
   }
 
   private StageGroup.Offset offsetAfter(Replay.Move move, PipelineStage stage) {
-    boolean isEnd = replay.action() == ReplayRequest.Action.DEAD_LETTERS;
-    return new StageGroup.Offset(isEnd ? move.from() : move.to(), metadataAfter(move, stage));
+    long offset =
+        switch (replay.action()) {
+          case DEAD_LETTERS -> move.from();
+          case SKIP -> Math.max(move.from(), move.to());
+          default -> move.to();
+        };
+    return new StageGroup.Offset(offset, metadataAfter(move, stage));
   }
 
   private String metadataAfter(Replay.Move move, PipelineStage stage) {

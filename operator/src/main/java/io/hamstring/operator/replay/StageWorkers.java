@@ -28,11 +28,9 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
     var atRecord = new HashMap<Partition, Long>();
     var forDecision = new HashMap<Partition, Long>();
     var batchEnds = new HashMap<Partition, Long>();
+    var inLookBack = new HashMap<Partition, Long>();
     partitions()
-        .filter(
-            partition ->
-                partition.waiting() != null
-                    && partition.waiting().offset() >= Math.max(0, partition.committed()))
+        .filter(partition -> partition.waiting() != null && partition.waiting().offset() >= 0)
         .forEach(
             partition -> {
               var cause = partition.waiting().cause();
@@ -40,17 +38,19 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
                   partition.waiting().code() == ProblemCode.PARTITIONS_ADDED
                       ? action == Action.KEEP_STATE
                       : cause == WaitCause.STATE_MISMATCH || cause == WaitCause.UNPROVEN_STATE;
-              if (isDecided) {
+              boolean isCommitted = partition.waiting().offset() < partition.committed();
+              if (isDecided && !isCommitted) {
                 forDecision.put(Partition.of(partition), partition.waiting().offset());
               }
               if (cause != WaitCause.STATE_MISMATCH) {
-                atRecord.put(Partition.of(partition), partition.waiting().offset());
+                (isCommitted ? inLookBack : atRecord)
+                    .put(Partition.of(partition), partition.waiting().offset());
               }
               if (partition.waiting().endOffset() != null) {
                 batchEnds.put(Partition.of(partition), partition.waiting().endOffset());
               }
             });
-    return new WaitingPartitions(atRecord, forDecision, batchEnds);
+    return new WaitingPartitions(atRecord, forDecision, batchEnds, inLookBack);
   }
 
   boolean hasCommitted(Partition partition, long offset) {

@@ -4,6 +4,7 @@ import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The partitions in which a stage is blocked, with the offsets at which they are blocked.
@@ -12,11 +13,14 @@ import java.util.Map;
  * @param forDecision the partitions that wait for a user to keep or discard their state, because
  *     the state does not match their offset or was written by an unproven version
  * @param batchEnds for the partitions that are blocked by a whole record batch, the offset after it
+ * @param inLookBack the partitions that are blocked by a record before their committed offset,
+ *     which the stage rereads to rebuild its state
  */
 record WaitingPartitions(
     Map<Partition, Long> atRecord,
     Map<Partition, Long> forDecision,
-    Map<Partition, Long> batchEnds) {
+    Map<Partition, Long> batchEnds,
+    Map<Partition, Long> inLookBack) {
 
   /**
    * Reconstructs which partitions were blocked when the request was validated, using the replay's
@@ -30,22 +34,32 @@ record WaitingPartitions(
     var atRecord = new HashMap<Partition, Long>();
     request.offsets().forEach(position -> atRecord.put(partitionOf(position), position.offset()));
     var batchEnds = new HashMap<Partition, Long>();
+    var inLookBack = new HashMap<Partition, Long>();
     if (request.action() == ReplayRequest.Action.SKIP) {
-      replay.moves().forEach(move -> batchEnds.put(move.partition(), move.to()));
+      for (var move : replay.moves()) {
+        batchEnds.put(move.partition(), move.to());
+        if (move.to() <= move.from()) {
+          inLookBack.put(move.partition(), atRecord.remove(move.partition()));
+        }
+      }
     } else {
       atRecord.keySet().retainAll(unmoved.keySet());
     }
-    return new WaitingPartitions(atRecord, unmoved, batchEnds);
+    return new WaitingPartitions(atRecord, unmoved, batchEnds, inLookBack);
   }
 
   boolean isBlockedAt(ReplayRequest.Position position) {
     return atRecord.getOrDefault(partitionOf(position), -1L) == position.offset();
   }
 
+  boolean isLookBackBlockedAt(ReplayRequest.Position position) {
+    return Objects.equals(inLookBack.get(partitionOf(position)), position.offset());
+  }
+
   /** The offset at which the stage continues if it skips the record at {@code position}. */
   long offsetAfter(ReplayRequest.Position position) {
     long next = position.offset() + 1;
-    return isBlockedAt(position)
+    return isBlockedAt(position) || isLookBackBlockedAt(position)
         ? Math.max(next, batchEnds.getOrDefault(partitionOf(position), next))
         : next;
   }

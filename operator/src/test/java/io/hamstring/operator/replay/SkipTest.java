@@ -8,6 +8,8 @@ import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests skips of something other than a single input record. */
 class SkipTest extends ReplayScenario {
@@ -30,6 +32,44 @@ class SkipTest extends ReplayScenario {
     assertThat(last().records()).isEqualTo(20);
     assertThat(offsetWithoutHistory(FIRST))
         .isEqualTo(new StageGroup.Offset(25, "topic=id from=25 state=1:25:ab request=r"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 3", "4, 5"})
+  void aSkipDuringALookBackShortensItAndKeepsTheOffset(long blocking, long lookBackFrom) {
+    group.logs.put("in", new StageGroup.Log("id", 0, 100));
+    group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id state=1:5:ab"));
+    var wait = PartitionWait.of(WaitCause.UNDECIDED, blocking, "timeout", now);
+    reports = List.of(Report.of("w", 1).blocked(0, wait).report());
+    var request =
+        "id: r, action: skip, offsets: [{topic: in, partition: 0, offset: %d}]".formatted(blocking);
+
+    request(request);
+    step();
+    reports = List.of();
+    run(request);
+
+    assertThat(last().records()).isEqualTo(1);
+    assertThat(offsetWithoutHistory(FIRST))
+        .isEqualTo(
+            new StageGroup.Offset(
+                5, "topic=id from=%d state=1:5:ab request=r".formatted(lookBackFrom)));
+  }
+
+  @Test
+  void aRecordThatSucceedsWhileTheWorkersStopIsNotSkipped() {
+    group.logs.put("in", new StageGroup.Log("id", 0, 100));
+    group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id"));
+    reports = List.of(Report.of("w", 1).blocked(0, WaitCause.UNDECIDED, "timeout").report());
+    var request = "id: r, action: skip, offsets: [{topic: in, partition: 0, offset: 5}]";
+
+    request(request);
+    step();
+    group.offsets.put(FIRST, new StageGroup.Offset(9, "topic=id"));
+    run(request);
+
+    assertThat(last().message()).contains("no record at offset 5 blocks in-0");
+    assertThat(group.offsets.get(FIRST)).isEqualTo(new StageGroup.Offset(9, "topic=id"));
   }
 
   @Test

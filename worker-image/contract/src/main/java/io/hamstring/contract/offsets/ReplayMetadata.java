@@ -189,7 +189,8 @@ public final class ReplayMetadata {
    * Returns the metadata to commit when the replay request {@code id} skips a record, by moving the
    * partition from {@code formerOffset} to {@code offset}. The state is kept, because the record
    * did not change it. A stage that rebuilds its state by rereading earlier records (look-back)
-   * will start after the skipped record.
+   * will start after the skipped record. If that record is itself part of the look-back, the
+   * partition stays at {@code formerOffset}.
    */
   public static String skipped(String metadata, String id, long formerOffset, long offset) {
     var fields = parse(metadata).after(OffsetChange.SKIP);
@@ -200,11 +201,12 @@ public final class ReplayMetadata {
     var state = fields.remove(MetadataKey.STATE);
     var copy = fields.remove(MetadataKey.COPY);
     fields.put(MetadataKey.LOOK_BACK_FROM, Long.toString(offset));
+    long next = Math.max(formerOffset, offset);
     if (state.isPresent()) {
-      fields.put(MetadataKey.STATE, StateMark.moved(state.get(), formerOffset, offset));
+      fields.put(MetadataKey.STATE, StateMark.moved(state.get(), formerOffset, next));
       copy.ifPresent(mark -> fields.put(MetadataKey.COPY, mark));
     }
-    decision.ifPresent(pending -> decide(fields, pending, offset));
+    decision.ifPresent(pending -> decide(fields, pending, next));
     return encode(fields, id);
   }
 

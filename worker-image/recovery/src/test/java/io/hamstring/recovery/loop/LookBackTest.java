@@ -3,6 +3,8 @@ package io.hamstring.recovery.loop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.offsets.ReplayMetadata;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,12 +32,14 @@ class LookBackTest {
     }
 
     @Override
-    public Result<Integer> process(Batch batch, Integer state) {
+    public Result<Integer> process(Batch batch, Integer state) throws TimeoutException {
       var result = new Result.Builder();
       var count = state;
       for (var record : batch.records()) {
         if ("reject".equals(record.text())) {
           result.reject(record, "bad record");
+        } else if ("time out".equals(record.text())) {
+          throw new TimeoutException();
         } else {
           count += "throw".equals(record.text()) ? Integer.parseInt("-") : 1;
           result.output(Scenario.OUT, null, count.toString().getBytes(UTF_8), record);
@@ -91,6 +96,27 @@ class LookBackTest {
     scenario.kafka.setOffset(Scenario.partition(0), new CommittedOffset(Position.at(4), "from=3"));
 
     assertThat(nextCountAfterRestart(scenario)).isEqualTo(2);
+  }
+
+  @Test
+  void continuesAfterASkipOfARecordThatAlwaysTimesOut() {
+    var scenario = Scenario.of(new Counter(10), "a", "time out", "a", "a");
+    var partition = Scenario.partition(0);
+    scenario.kafka.setOffset(partition, 4);
+    var worker = scenario.start("pod");
+    scenario.runFor(Duration.ofMinutes(5));
+    var blocked = worker.processingLoop.report().partitions().get(0);
+    assertThat(blocked.waiting().reason()).isEqualTo(WaitReason.POISON_RECORD);
+    assertThat(blocked.waiting().offset()).isEqualTo(1);
+    assertThat(blocked.committed()).isEqualTo(4);
+
+    scenario.workers.clear();
+    var stored = scenario.kafka.offset(partition).orElseThrow().metadata();
+    scenario.kafka.setOffset(
+        partition, new CommittedOffset(Position.at(4), ReplayMetadata.skipped(stored, "r", 4, 2)));
+    scenario.start("pod", 2);
+
+    assertThat(nextCount(scenario)).isEqualTo(3);
   }
 
   @Test
