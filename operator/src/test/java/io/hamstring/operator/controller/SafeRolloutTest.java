@@ -732,7 +732,8 @@ class SafeRolloutTest {
         () -> assertThat(api.workers(name)).isEqualTo(replicas + "/" + replicas));
     EVENTUALLY.untilAsserted(
         () ->
-            assertThat(rolloutConfigMap().getData()).containsOnlyKeys("accepted", "report-token"));
+            assertThat(rolloutConfigMap().getData())
+                .containsOnlyKeys("accepted", "feeders", "report-token"));
   }
 
   /** Reports a rollout in progress; {@code refusal} is null if no pod is refused. */

@@ -93,7 +93,7 @@ class FeederGraphTest {
             new Feeder("a", "my group,\n+ü", List.of("x", "y.z"), "shop.t"),
             new Feeder("b", "g", List.of("x"), "t"));
 
-    assertThat(Feeder.parse(Feeder.format(feeders))).isEqualTo(feeders);
-    assertThat(Feeder.parse("")).isEmpty();
+    assertThat(Feeder.parse(Feeder.format(feeders))).contains(feeders);
+    assertThat(Feeder.parse("")).contains(List.of());
   }
 }

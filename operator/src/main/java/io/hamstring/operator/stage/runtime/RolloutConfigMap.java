@@ -57,9 +57,7 @@ record RolloutConfigMap(Map<String, String> entries) {
       List<Feeder> feeders) {
     var entries = new TreeMap<>(plan.forWorkers().entries());
     entries.put(WorkerPodConstants.REPORT_TOKEN, reportToken);
-    if (!feeders.isEmpty()) {
-      entries.put(Feeder.ENTRY, Feeder.format(feeders));
-    }
+    entries.put(Feeder.ENTRY, Feeder.format(feeders));
     var history = plan.history();
     if (!history.equals(RolloutHistory.proven(history.proven()))) {
       entries.put(HISTORY, HistoryJson.write(history));

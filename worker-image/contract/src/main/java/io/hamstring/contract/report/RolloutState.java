@@ -25,9 +25,11 @@ import java.util.stream.Collectors;
  */
 public record RolloutState(String accepted, Baseline baseline, TrialPolicy policy) {
 
+  /** The entry that the operators of all releases write. */
+  public static final String ACCEPTED = "accepted";
+
   private static final String OUTDATED = ".outdated";
 
-  private static final String ACCEPTED = "accepted";
   private static final String BLOCKED = "blocked";
   private static final String RECORDS_PER_FAILURE = "records-per-failure";
   private static final String BATCH_SECONDS = "batch-seconds";

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -15,7 +16,10 @@ import java.util.stream.Collectors;
  */
 public record Feeder(String stage, String group, List<String> inputs, String topic) {
 
-  /** The entry of the reader's rollout ConfigMap that lists the feeders, upstream stages first. */
+  /**
+   * The entry of a stage's rollout ConfigMap that lists its feeders, upstream stages first. It is
+   * empty if there are none.
+   */
   public static final String ENTRY = "feeders";
 
   private static final int FIELDS = 4;
@@ -41,19 +45,25 @@ public record Feeder(String stage, String group, List<String> inputs, String top
         topic);
   }
 
-  /** Parses the result of {@link #format}, and ignores any further fields of a line. */
-  public static List<Feeder> parse(String entry) {
-    return entry
-        .lines()
-        .map(line -> line.split(" "))
-        .filter(fields -> fields.length >= FIELDS)
-        .map(
-            fields ->
-                new Feeder(
-                    fields[0],
-                    new String(Base64.getDecoder().decode(fields[1]), UTF_8),
-                    List.of(fields[2].split(",")),
-                    fields[3]))
-        .toList();
+  /**
+   * Parses the result of {@link #format}, and ignores any further fields of a line.
+   *
+   * @return empty if a line is malformed
+   */
+  public static Optional<List<Feeder>> parse(String entry) {
+    try {
+      return Optional.of(entry.lines().map(Feeder::parseLine).toList());
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static Feeder parseLine(String line) {
+    var fields = line.split(" ");
+    if (fields.length < FIELDS) {
+      throw new IllegalArgumentException("too few fields: " + line);
+    }
+    var group = new String(Base64.getDecoder().decode(fields[1]), UTF_8);
+    return new Feeder(fields[0], group, List.of(fields[2].split(",")), fields[3]);
   }
 }

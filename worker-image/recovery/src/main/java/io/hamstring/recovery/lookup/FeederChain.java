@@ -1,5 +1,6 @@
 package io.hamstring.recovery.lookup;
 
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.recovery.client.FeederClient;
 import io.hamstring.recovery.context.LoopContext;
@@ -18,15 +19,24 @@ final class FeederChain {
   /** How often the list of feeders is read again. It can change while the worker runs. */
   private static final Duration LIST_MAX_AGE = Duration.ofSeconds(1);
 
+  private static final TableFollower.Delay UNKNOWN_FEEDERS =
+      new TableFollower.Delay(
+          WaitCause.TABLE_FEEDER,
+          "the worker cannot read the table's feeding stages from the stage's rollout ConfigMap;"
+              + " check that the operator is running and can write that ConfigMap");
+
   private final LoopContext context;
   private final HeldInput input;
   private final Runnable onChange;
 
-  private Supplier<List<Feeder>> list = List::of;
+  private Supplier<Optional<List<Feeder>>> list = Optional::empty;
   private FeederClient client;
   private List<FeederFollower> followers = List.of();
   private long listedAt;
   private long clearedPoll;
+
+  /** Whether the list has never been readable. Afterwards, the latest readable one applies. */
+  private boolean awaitsList;
 
   /** Since when there have been unprocessed records without a break, or null. */
   private Long busySince;
@@ -38,7 +48,8 @@ final class FeederChain {
     listedAt = context.nanos();
   }
 
-  void follow(Supplier<List<Feeder>> feeders, FeederClient offsets) {
+  void follow(Supplier<Optional<List<Feeder>>> feeders, FeederClient offsets) {
+    awaitsList = true;
     list = feeders;
     client = offsets;
     readList(context.nanos());
@@ -46,7 +57,11 @@ final class FeederChain {
 
   private void readList(long now) {
     listedAt = now;
-    var feeders = list.get();
+    list.get().ifPresent(this::update);
+  }
+
+  private void update(List<Feeder> feeders) {
+    awaitsList = false;
     if (!feeders.equals(followers.stream().map(follower -> follower.feeder).toList())) {
       followers =
           feeders.stream()
@@ -60,6 +75,9 @@ final class FeederChain {
   void advance(long now) {
     if (now - listedAt >= LIST_MAX_AGE.toNanos()) {
       readList(now);
+    }
+    if (awaitsList) {
+      return;
     }
     if (followers.isEmpty() || !input.hasUnprocessedRecords()) {
       busySince = null;
@@ -96,15 +114,20 @@ final class FeederChain {
     return due;
   }
 
-  /** The feeder at which the oldest uncleared poll waits. */
-  Optional<FeederFollower> awaited() {
+  /** Why the oldest uncleared poll waits; empty if it waits for the feeder of another topic. */
+  Optional<TableFollower.Delay> delayOf(String topic) {
+    if (awaitsList) {
+      return Optional.of(UNKNOWN_FEEDERS);
+    }
     return input
         .oldestPollAfter(clearedPoll)
-        .flatMap(poll -> followers.stream().filter(one -> one.clearedPoll() < poll).findFirst());
+        .flatMap(poll -> followers.stream().filter(one -> one.clearedPoll() < poll).findFirst())
+        .filter(awaited -> awaited.feeder.topic().equals(topic))
+        .map(FeederFollower::delay);
   }
 
   void close() {
-    list = List::of;
+    list = Optional::empty;
     followers = List.of();
     if (client != null) {
       client.close();

@@ -12,6 +12,7 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -72,15 +73,16 @@ public final class LookupManager {
   /**
    * Makes input wait for the stages that feed the tables. Call it before the first poll.
    *
-   * @param list returns the current feeders without blocking, upstream stages first
+   * @param list returns the current feeders without blocking, upstream stages first, or nothing if
+   *     they are unknown
    */
-  public void waitFor(Supplier<List<Feeder>> list, FeederClient client) {
-    feeders.follow(() -> ofOwnTables(list.get()), client);
+  public void waitFor(Supplier<Optional<List<Feeder>>> list, FeederClient client) {
+    feeders.follow(() -> list.get().map(this::ofOwnTables), client);
   }
 
   /**
-   * The feeders of this worker's tables, each stage once. The list follows the latest spec, so it
-   * can include a table that only a newer version of the stage has.
+   * The feeders of this worker's tables, each stage once. All versions of the stage share the list,
+   * so it can include a table that only another version has.
    */
   private List<Feeder> ofOwnTables(List<Feeder> listed) {
     var byStage = new LinkedHashMap<String, Feeder>();

@@ -110,10 +110,7 @@ final class LookupReporter {
     if (input.oldestPollAfter(table.reachedPoll()).orElseThrow() <= feeders.clearedPoll()) {
       return Optional.of(table.delay(now, stateBytes));
     }
-    return feeders
-        .awaited()
-        .filter(awaited -> awaited.feeder.topic().equals(table.source.topic()))
-        .map(FeederFollower::delay);
+    return feeders.delayOf(table.source.topic());
   }
 
   private static LookupReport.Wait describe(

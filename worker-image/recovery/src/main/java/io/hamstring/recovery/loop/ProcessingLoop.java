@@ -22,6 +22,7 @@ import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -124,9 +125,10 @@ public final class ProcessingLoop implements Runnable {
   /**
    * Makes input wait for the stages that feed the lookup tables. Call it before {@link #run}.
    *
-   * @param feeders returns the current feeders without blocking, upstream stages first
+   * @param feeders returns the current feeders without blocking, upstream stages first, or nothing
+   *     if they are unknown
    */
-  public void waitFor(Supplier<List<Feeder>> feeders, FeederClient client) {
+  public void waitFor(Supplier<Optional<List<Feeder>>> feeders, FeederClient client) {
     parts.lookup.waitFor(feeders, client);
   }
 

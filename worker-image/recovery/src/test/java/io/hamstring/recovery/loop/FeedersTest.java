@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A worker whose table is written by the stage feed, which reads the output of the stage parse. */
 class FeedersTest {
@@ -49,7 +51,7 @@ class FeedersTest {
     scenario = Scenario.of(StageProcessor.of(this::enrich), new String[0]);
     scenario.tables = List.of(new TableSource(store, SimulatedTable.TOPIC, topic.newClient()));
     worker = scenario.start("pod");
-    worker.processingLoop.waitFor(() -> feeders.listed, feeders);
+    worker.processingLoop.waitFor(feeders::list, feeders);
   }
 
   private void writeMerchantAndPayment(String category) {
@@ -98,9 +100,51 @@ class FeedersTest {
     assertThat(finish()).containsExactly("null");
   }
 
-  /** All versions of a stage read the same list, which follows the latest spec. */
+  @ParameterizedTest
+  @CsvSource({"other, parse-in", "parse, other-in"})
+  void heldRecordsWaitForTheNewGroupOrInputOfAFeeder(String group, String input) {
+    writeMerchantAndPayment("books");
+    assertWaitsFor("parse");
+    var changed = new Feeder("parse", group, List.of(input), SimulatedTable.TOPIC);
+
+    feeders.replace(PARSE, changed);
+    assertWaitsFor("parse");
+    feeders.commitAll();
+
+    assertThat(finish()).containsExactly("books");
+  }
+
   @Test
-  void feederOfATableThatOnlyANewerVersionHasIsNotAwaited() {
+  void recordsWaitUntilTheFeedersAreKnown() {
+    var listed = feeders.listed;
+    feeders.listed = null;
+    worker.processingLoop.waitFor(feeders::list, feeders);
+    assertThat(waitAfter(10)).isEmpty();
+    assertThat(worker.processingLoop.report().ready()).isTrue();
+    writeMerchantAndPayment("books");
+
+    assertThat(waitAfter(10).orElseThrow().detail()).contains("rollout ConfigMap");
+    feeders.listed = listed;
+    assertWaitsFor("parse");
+    feeders.commitAll();
+
+    assertThat(finish()).containsExactly("books");
+  }
+
+  @Test
+  void theLatestKnownFeedersApplyWhileTheListIsUnreadable() {
+    feeders.listed = null;
+    writeMerchantAndPayment("books");
+    assertWaitsFor("parse");
+
+    feeders.commitAll();
+
+    assertThat(finish()).containsExactly("books");
+  }
+
+  /** All versions of a stage read the same list. */
+  @Test
+  void feederOfATableThatOnlyAnotherVersionHasIsNotAwaited() {
     feeders.listed = List.of(forTable(feeders.listed.get(PARSE), "cards"));
     scenario.runFor(Duration.ofSeconds(2));
     writeMerchantAndPayment("books");

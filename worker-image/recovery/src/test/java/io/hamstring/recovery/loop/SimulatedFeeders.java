@@ -6,19 +6,22 @@ import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.recovery.simulation.SimulatedTable;
 import io.hamstring.stage.Partition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A chain of stages with one input partition each. The last stage writes a table's rows. */
 final class SimulatedFeeders implements FeederClient {
 
-  /** What the operator tells the reader. */
+  /** What the operator tells the reader; null while the reader cannot read it. */
   List<Feeder> listed;
 
   TableUnavailableException failure;
   int requests;
 
   private final List<Stage> stages = new ArrayList<>();
+  private final Map<Feeder, Offsets> formerOffsets = new HashMap<>();
 
   private static final class Stage {
     private final List<Runnable> input = new ArrayList<>();
@@ -33,6 +36,10 @@ final class SimulatedFeeders implements FeederClient {
       stages.add(stage);
     }
     listed = stages.stream().map(stage -> stage.feeder).toList();
+  }
+
+  Optional<List<Feeder>> list() {
+    return Optional.ofNullable(listed);
   }
 
   /** Writes an event to the first stage's input. The last stage turns it into this row. */
@@ -59,6 +66,14 @@ final class SimulatedFeeders implements FeederClient {
     }
   }
 
+  /** Edits a stage. Its former group stays where it is, and its former input is never read. */
+  void replace(int index, Feeder edited) {
+    var former = stages.get(index);
+    formerOffsets.put(former.feeder, offsets(former.feeder));
+    former.feeder = edited;
+    listed = stages.stream().map(stage -> stage.feeder).toList();
+  }
+
   void rewind(int index) {
     stages.get(index).committed = 0;
   }
@@ -73,6 +88,9 @@ final class SimulatedFeeders implements FeederClient {
     requests++;
     if (failure != null) {
       throw failure;
+    }
+    if (formerOffsets.containsKey(feeder)) {
+      return formerOffsets.get(feeder);
     }
     var stage =
         stages.stream()

@@ -460,7 +460,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
   public void started(SimulatedWorker worker) {
     nextProgram.runsIn(worker);
     if (table != null && table.feeders != null) {
-      worker.processingLoop.waitFor(() -> table.feeders.listed, table.feeders);
+      worker.processingLoop.waitFor(table.feeders::list, table.feeders);
     }
     limit.started(worker);
     workload.started(this, worker);

@@ -13,6 +13,7 @@ import io.hamstring.support.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,15 +60,34 @@ public record PodEnvironment(Map<String, String> variables) {
         .filter(token -> !token.isEmpty() && !httpAddress().getAddress().isLoopbackAddress());
   }
 
-  /** The stages that feed this stage's lookup tables, upstream stages first. */
-  List<Feeder> feeders() {
-    return Feeder.parse(rolloutEntry(Feeder.ENTRY));
+  /** The stages that feed this stage's lookup tables, upstream stages first; empty if unknown. */
+  Optional<List<Feeder>> feeders() {
+    try {
+      return Feeder.parse(Files.readString(rolloutFile(Feeder.ENTRY)));
+    } catch (NoSuchFileException missing) {
+      return expectsFeeders() ? Optional.empty() : Optional.of(List.of());
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Whether the worker runs under an operator that lists feeders. Only a rollout ConfigMap that
+   * exists and has no report token proves the opposite, because both entries came with 0.8.0.
+   */
+  private boolean expectsFeeders() {
+    return variables.containsKey(WorkerPodConstants.ROLLOUT_DIR)
+        && !(Files.exists(rolloutFile(RolloutState.ACCEPTED))
+            && Files.notExists(rolloutFile(WorkerPodConstants.REPORT_TOKEN)));
+  }
+
+  private Path rolloutFile(String name) {
+    return path(WorkerPodConstants.ROLLOUT_DIR, WorkerPodConstants.ROLLOUT_PATH).resolve(name);
   }
 
   private String rolloutEntry(String name) {
-    var folder = path(WorkerPodConstants.ROLLOUT_DIR, WorkerPodConstants.ROLLOUT_PATH);
     try {
-      return Files.readString(folder.resolve(name));
+      return Files.readString(rolloutFile(name));
     } catch (IOException none) {
       return "";
     }
