@@ -70,9 +70,11 @@ public enum WireFormat {
       var json = codecOf(schema).toJson(bytes, HEADER_BYTES);
       return this == KEY ? new Decoded(key(json.content(), schema), json.typeName()) : json;
     } catch (UnsupportedContentException unsupported) {
+      var inStage =
+          "remove inputs.%sFormat and deserialize the records in the stage".formatted(this);
       throw new UnsupportedContentException(
-          "the %s %s; remove inputs.%1$sFormat and deserialize the records in the stage"
-              .formatted(this, unsupported.getMessage()));
+          "the %s %s; %s"
+              .formatted(this, unsupported.getMessage(), unsupported.remedy().orElse(inStage)));
     } catch (MismatchException mismatch) {
       throw mismatch(schema, mismatch);
     }

@@ -12,6 +12,7 @@ import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.formats.RegistryStage.Input;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.RecordRejectedException;
+import io.hamstring.stage.UndecidedFailureException;
 import io.hamstring.support.Json;
 import java.util.List;
 import java.util.Locale;
@@ -88,6 +89,37 @@ class MappingTest {
     assertThatThrownBy(() -> stage.writeKey(V1, id, "A-1"))
         .hasMessageContainingAll("mapping: v2", "quotes");
     assertThatThrownBy(() -> stage.write(V1, id, "A-1")).hasMessageNotContaining("mapping");
+  }
+
+  /** These are the decimals 0, 5, -1, 1000, 70000 and 1.00 from Confluent's serializer. */
+  @ParameterizedTest
+  @CsvSource({
+    "decimal, 00",
+    "decimal, 05",
+    "decimal, ff",
+    "decimal, 03e8",
+    "decimal, 011170",
+    "big-decimal, 026404"
+  })
+  void theFirstMappingBlocksAtADecimalWithoutALength(String type, String hex) {
+    var schema = "{'type':'bytes','logicalType':'%s','precision':8,'scale':0}".formatted(type);
+    var bytes = framed(stage.add("AVRO", schema), hex);
+
+    for (var input : List.of(new Input(bytes, null), new Input(null, bytes))) {
+      assertThatThrownBy(() -> stage.read(V1, input))
+          .isInstanceOf(UndecidedFailureException.class)
+          .hasMessageContainingAll("Confluent", "mapping: v2")
+          .hasMessageNotContaining("remove inputs");
+    }
+  }
+
+  @Test
+  void theFirstMappingReadsTheDecimalsThatItWrites() throws Exception {
+    int id = stage.add("AVRO", "{'type':'bytes','logicalType':'decimal','precision':200}");
+
+    for (var number : List.of("0", "8", "-1", "520", "9".repeat(200))) {
+      assertThat(stage.read(V1, stage.write(V1, id, number)).text()).isEqualTo(number);
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.hamstring.formats.schema.Decoded;
 import io.hamstring.formats.schema.MismatchException;
 import io.hamstring.formats.schema.Original;
 import io.hamstring.formats.schema.SchemaSource;
+import io.hamstring.formats.schema.UnsupportedContentException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -73,6 +74,11 @@ final class AvroCodec implements Codec {
 
   @Override
   public Decoded toJson(byte[] bytes, int offset) throws MismatchException {
+    if (schema.getType() == Schema.Type.BYTES && !isBareBytes && !hasLength(bytes, offset)) {
+      throw new UnsupportedContentException(
+          "is a decimal without a length prefix, as Confluent's serializers write it, and mapping v1 misreads some of these",
+          "set spec.schemaRegistry.mapping: v2, following 'Changing the mapping' in formats.md");
+    }
     var content = BoundedJson.write(0, json -> reader.read(decoder(bytes, offset), json));
     try {
       var type =
@@ -85,6 +91,21 @@ final class AvroCodec implements Codec {
           });
     } catch (IOException invalid) {
       throw new MismatchException(invalid.getMessage());
+    }
+  }
+
+  /**
+   * Whether the bytes begin with their own length, as mapping v1 writes a top-level decimal. A
+   * decimal without a length can do so by chance, so the first one that does not must stop its
+   * partition.
+   */
+  private boolean hasLength(byte[] bytes, int offset) {
+    try {
+      var avro = decoder(bytes, offset);
+      long length = avro.readLong();
+      return length > 0 && length == avro.inputStream().available();
+    } catch (IOException invalid) {
+      return false;
     }
   }
 
