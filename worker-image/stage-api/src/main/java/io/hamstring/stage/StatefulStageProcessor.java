@@ -17,7 +17,11 @@ public interface StatefulStageProcessor extends StageProcessor<StateSnapshot> {
     return new StatefulRecordAdapter(processor);
   }
 
-  /** Processes a batch. If this method throws an exception, its state changes are rolled back. */
+  /**
+   * Processes a batch. If this method throws an exception, its state changes are rolled back. The
+   * store cannot tell which record caused a change, so use {@link StateStore#rollBackTo} for a
+   * record that you pass to {@link Result.Builder#reject} after changing the store.
+   */
   Result<Void> process(Batch batch, StateStore store) throws Exception;
 
   @Override

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RejectionTest {
 
@@ -77,6 +80,31 @@ class RejectionTest {
 
     assertThat(values(StageTestDriver.ofBatches(stage).process("a", "b", "c")))
         .containsExactly("a", "of 3");
+  }
+
+  @ParameterizedTest(name = "the stage throws: {0}")
+  @ValueSource(booleans = {true, false})
+  void aBatchStageUndoesTheStateOfARejectedRecord(boolean isThrown) throws Exception {
+    StatefulStageProcessor stage =
+        (batch, store) -> {
+          var result = new Result.Builder();
+          for (var record : batch.records()) {
+            var before = store.snapshot();
+            store.putText("all", Objects.toString(store.getText("all"), "") + record.text());
+            result.output("output", null, store.get("all"), record);
+            if (record.text().equals("b")) {
+              if (isThrown) {
+                throw new RecordRejectedException("bad");
+              }
+              store.rollBackTo(before);
+              result.reject(record, "bad");
+            }
+          }
+          return result.build();
+        };
+
+    assertThat(values(StageTestDriver.ofBatches(stage).process("a", "b", "c")))
+        .containsExactly("a", "ac");
   }
 
   @Test
