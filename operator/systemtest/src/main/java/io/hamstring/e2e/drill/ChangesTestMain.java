@@ -39,6 +39,25 @@ public final class ChangesTestMain {
     }
   }
 
+  /** Runs a schema registry on the loopback interface that has only this Avro schema, with ID 1. */
+  @Command
+  void registry(@Parameters int port, @Parameters String schema)
+      throws IOException, InterruptedException {
+    var body = JSON.writeValueAsBytes(JSON.createObjectNode().put("id", 1).put("schema", schema));
+    var server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+          }
+        });
+    server.start();
+    Thread.currentThread().join();
+  }
+
   /** Keeps one core busy until this process is stopped. */
   @Command
   void spin() {

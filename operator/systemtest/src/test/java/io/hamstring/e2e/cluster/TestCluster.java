@@ -33,7 +33,8 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
           FaultyStage.class,
           RowCheckStage.class,
           SequenceStage.class,
-          TroubledStage.class);
+          TroubledStage.class,
+          UpgradeCheckStage.class);
 
   /** Workers that all start at once would exceed their startup probes. */
   private final Semaphore starts = new Semaphore(2, true);
@@ -60,9 +61,9 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
     this.values = "rbac: {secrets: {default: [password, rejected]}, standby: true}, " + values;
   }
 
-  /** A cluster that runs the last release until {@link #upgradeOperator}. */
-  static TestCluster withLastRelease() {
-    return new TestCluster(TestOperator::releasedChart, "");
+  /** A cluster that runs the last release with these further values. */
+  static TestCluster withLastRelease(String values) {
+    return new TestCluster(TestOperator::releasedChart, values);
   }
 
   /** Prints a step of a case. */
@@ -91,10 +92,6 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
     TestOperator.install(kubernetes, "hamstring", chart.get(), values);
     broker.awaitReady();
     report(name, "Kafka and the operator run");
-  }
-
-  void upgradeOperator() {
-    TestOperator.install(kubernetes, "hamstring", TestOperator.CHART, values);
   }
 
   void createPasswords() {
