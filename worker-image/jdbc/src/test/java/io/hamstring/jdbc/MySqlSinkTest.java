@@ -70,7 +70,8 @@ class MySqlSinkTest extends TruncatedLogContract {
 
   @Override
   TestDatabase emptyDatabase() {
-    server.query("", "DROP DATABASE IF EXISTS shop; CREATE DATABASE shop");
+    server.query("", "DROP DATABASE IF EXISTS shop");
+    server.createDatabase("shop");
     return TestDatabase.at(server.url("shop") + "?allowMultiQueries=true", MySqlServer.USER);
   }
 

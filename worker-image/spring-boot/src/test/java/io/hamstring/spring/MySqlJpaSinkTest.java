@@ -49,7 +49,8 @@ class MySqlJpaSinkTest extends JpaSinkTest {
 
   @Override
   void connect() {
-    server.query("", "DROP DATABASE IF EXISTS shop; CREATE DATABASE shop");
+    server.query("", "DROP DATABASE IF EXISTS shop");
+    server.createDatabase("shop");
     pool.setJdbcUrl(server.url("shop"));
     pool.setUsername(server.user());
     pool.setPassword(TestShop.PASSWORD);

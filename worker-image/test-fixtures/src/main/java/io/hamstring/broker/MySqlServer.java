@@ -84,9 +84,14 @@ public final class MySqlServer extends DatabaseServer {
     return USER;
   }
 
+  /**
+   * In MariaDB, the database uses latin1, so that tests cover tables that do not default to UTF-8.
+   */
   @Override
   public void createDatabase(String name) {
-    query("", "CREATE DATABASE " + name);
+    query(
+        "",
+        "CREATE DATABASE " + name + (product == Product.MARIADB ? " CHARACTER SET latin1" : ""));
   }
 
   @Override
@@ -125,6 +130,10 @@ public final class MySqlServer extends DatabaseServer {
                   "--init-file=" + folder.resolve("init.sql"),
                   "--loose-mysqlx=OFF",
                   binaryLog,
+                  // As in MariaDB's packages. The built-in default of MariaDB 10 is latin1, which
+                  // its
+                  // driver declares at the login although it sends the user name in UTF-8.
+                  "--character-set-server=utf8mb4",
                   "--sync-binlog=0",
                   "--skip-name-resolve",
                   "--performance-schema=OFF"));
