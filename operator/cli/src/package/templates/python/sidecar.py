@@ -80,6 +80,7 @@ class Record:
     _value_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _state_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _shallow_copy: dict[str, Any] | None = field(default=None, init=False, repr=False, compare=False)
+    _may_have_long_floats: bool = field(default=True, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         if self.first_topic == "":
@@ -651,6 +652,7 @@ class _Answer:
         )
         record._value_bytes = value
         record._state_bytes = state
+        record._may_have_long_floats = bool(_LONG_FLOATS)
         if type(record.value) is dict:
             record._shallow_copy = record.value.copy()
         return record
@@ -983,6 +985,7 @@ def _json_encoder() -> Callable[[Any, int], Iterable[str]]:
 _JSON = _json_encoder()
 _LONG_FLOATS: set[int] = set()  # the IDs of the live instances; while there are none, the fast encoder is exact
 _PARSE = json.JSONDecoder(parse_constant=_refuse, parse_float=_float).raw_decode
+_PARSE_ROUNDING = json.JSONDecoder(parse_constant=_refuse).raw_decode
 _PARSE_EXACTLY = json.JSONDecoder(parse_constant=_refuse, parse_float=Decimal).raw_decode
 _JSON_STARTS = frozenset(b' \t\r\n-{["0123456789tf')  # not null, which would look like a tombstone
 _STRING_OR_CONSTANT = re.compile(r'"(?:[^"\\]|\\.)*"|(NaN|-?Infinity)')
@@ -1063,7 +1066,7 @@ def _is_unchanged(record: Record) -> bool:
         return False
     if value is original:
         return True
-    parsed = _decode(original)
+    parsed = _decode(original, _PARSE if record._may_have_long_floats else _PARSE_ROUNDING)
     try:
         return marshal.dumps(value, 2) == marshal.dumps(parsed, 2)
     except ValueError:  # marshal supports neither _LongFloat nor a custom object that the stage has added

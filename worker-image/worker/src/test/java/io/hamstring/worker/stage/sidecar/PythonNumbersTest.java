@@ -34,6 +34,8 @@ class PythonNumbersTest {
           {**v, 'b': 1}                          | {"a": LONG}                  | {"a":LONG,"b":1}
           v                                      | {"a": [LONG, 1.50]}          | {"a": [LONG, 1.50]}
           v['a'].append(2) or v                  | {"a": [LONG, 1.50]}          | {"a":[LONG,1.5,2]}
+          v                                      | [0.30000000000000004, 1.50]  | [0.30000000000000004, 1.50]
+          v.append(v.pop() + 0.0) or v           | [LONG]                       | [1.2345678901234568e+16]
           pickle.loads(pickle.dumps(v))          | [{"a": LONG}]                | [{"a":LONG}]
           [*v]                                   | [1e400, 1e-400, 0.1, 2.5e3]  | [1e400,1e-400,0.1,2500.0]
           [v + 0.0, v / 2, isinstance(v, float)] | LONG                         | [1.2345678901234568e+16,6172839450617284.0,true]
