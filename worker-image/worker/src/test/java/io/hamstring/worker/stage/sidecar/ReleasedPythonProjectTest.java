@@ -74,6 +74,30 @@ class ReleasedPythonProjectTest {
     assertThat(new String(tests.getInputStream().readAllBytes(), UTF_8)).contains("Ran 4", "\nOK");
   }
 
+  @ParameterizedTest(name = "sidecar.py is renewed: {0}")
+  @ValueSource(booleans = {false, true})
+  void aStageCanStillDropABinaryKeyAndReplaceTextWithATombstone(boolean isRenewed)
+      throws Exception {
+    var script =
+        """
+        from sidecar import serve
+        serve(lambda record, output: output.send(None, None if record.text == "gone," else record.value))
+        """;
+    byte[] key = {-1};
+    var records =
+        List.of(
+            TestRecords.record(0, key, "1,book".getBytes(UTF_8)),
+            TestRecords.record(1, key, "gone,".getBytes(UTF_8)));
+    var project = isRenewed ? PythonStage.GENERATED : RELEASED;
+    try (var python = new PythonStage(folder, project, script).start();
+        var stage = python.processor(Map.of(), "out")) {
+      assertThat(stage.process(new Batch(records.get(0).partition(), records), null).outputs())
+          .allMatch(output -> output.key() == null)
+          .extracting(OutputRecord::text)
+          .containsExactly("1,book", null);
+    }
+  }
+
   private static StateSnapshot state() throws IOException {
     var hex = HexFormat.of();
     return StateSnapshot.fromChangelog(
