@@ -2,6 +2,7 @@ package io.hamstring.operator.replay;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.telemetry.OffsetExpiry;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -234,8 +236,18 @@ record ReplayStep(
           "the database is missing records that the stage has written, so fromDatabase must"
               + " run first");
     }
+    var moved = replay.moves().stream().map(Replay.Move::partition).toList();
+    var reported =
+        workers
+            .deadLettersWithoutBody()
+            .flatMap(problem -> problem.deadLetters().stream())
+            .filter(
+                letter ->
+                    moved.contains(
+                        new Partition(String.valueOf(letter.topic()), letter.partition())))
+            .map(WorkerProblem.DeadLetter::toString);
     var withoutBody =
-        Stream.concat(replay.withoutBody().stream(), workers.deadLettersWithoutBody())
+        Stream.concat(replay.withoutBody().stream(), reported)
             .distinct()
             .limit(MAX_WITHOUT_BODY)
             .toList();
@@ -252,8 +264,22 @@ record ReplayStep(
             + (withoutBody.isEmpty()
                 ? ""
                 : ". The withoutBody field lists those that were skipped, and their headers"
-                    + " identify the input records"),
+                    + " identify the input records")
+            + quoteUnlistedDeadLetters(),
         now);
+  }
+
+  /** Quotes the workers that have skipped dead letters, but whose reports contain no positions. */
+  private String quoteUnlistedDeadLetters() {
+    var details =
+        workers
+            .deadLettersWithoutBody()
+            .filter(problem -> problem.deadLetters().isEmpty())
+            .map(WorkerProblem::detail)
+            .collect(Collectors.joining(" "));
+    return details.isEmpty()
+        ? ""
+        : ". Workers have skipped dead letters without a body: " + details;
   }
 
   private String effectOf(Replay replay, Map<Partition, StageGroup.Offset> committed) {

@@ -3,6 +3,7 @@ package io.hamstring.operator.replay;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.operator.spec.ReplayRequest.Action;
 import io.hamstring.operator.telemetry.Partition;
@@ -60,17 +61,21 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
 
   boolean hasState() {
     return reports.stream().anyMatch(report -> report.diagnostics().state() != null)
-        || problems(ProblemCode.DEAD_LETTERS_REFUSED).findAny().isPresent();
+        || reports.stream()
+            .anyMatch(
+                report ->
+                    ReportedProblem.find(report, ProblemCode.DEAD_LETTERS_REFUSED).isPresent());
   }
 
-  Stream<String> deadLettersWithoutBody() {
-    return problems(ProblemCode.DEAD_LETTERS_WITHOUT_BODY)
-        .flatMap(problem -> Stream.of(String.valueOf(problem.detail()).split(" ")))
-        .filter(position -> position.matches("[\\w.-]{1,260}@[0-9]{1,18}"));
-  }
-
-  private Stream<ReportedProblem> problems(ProblemCode code) {
-    return reports.stream().flatMap(report -> ReportedProblem.find(report, code).stream());
+  /** The problems of the workers that have skipped dead letters without a body. */
+  Stream<WorkerProblem> deadLettersWithoutBody() {
+    return reports.stream()
+        .flatMap(
+            report ->
+                report
+                    .diagnostics()
+                    .problem(WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY)
+                    .stream());
   }
 
   private Stream<WorkerReport.PartitionReport> partitions() {

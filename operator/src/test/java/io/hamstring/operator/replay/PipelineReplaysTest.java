@@ -1,8 +1,10 @@
 package io.hamstring.operator.replay;
 
+import static io.hamstring.contract.report.WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerProblem.DeadLetter;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.StageObservations;
@@ -154,6 +156,19 @@ class PipelineReplaysTest extends ReplayScenario {
   }
 
   @Test
+  void workerThatListsSkippedDeadLettersOnlyInItsDetailIsQuoted() {
+    run("id: r, action: deadLetters");
+    var problem = new WorkerProblem(DEAD_LETTERS_WITHOUT_BODY, "dead-0@7 dead-1@3", now);
+    reports = List.of(reportAtEnd(0).with(true, List.of(problem)), reportAtEnd(1));
+
+    run("id: r, action: deadLetters");
+
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
+    assertThat(last().withoutBody()).isEmpty();
+    assertThat(last().message()).endsWith("without a body: dead-0@7 dead-1@3");
+  }
+
+  @Test
   void deadLettersAreProcessedUpToAFixedEndWhereTheNextRequestBegins() {
     run("id: r, action: deadLetters");
     assertThat(last().phase()).isEqualTo(Replay.Phase.RUNNING);
@@ -162,7 +177,8 @@ class PipelineReplaysTest extends ReplayScenario {
     assertThat(offsetWithoutHistory(FIRST))
         .isEqualTo(new StageGroup.Offset(50, METADATA + " request=r"));
 
-    var problem = new WorkerProblem(WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY, "dead-1@3", now);
+    var skipped = List.of(new DeadLetter("dead", 1, 3), new DeadLetter("not-requested", 0, 1));
+    var problem = new WorkerProblem(DEAD_LETTERS_WITHOUT_BODY, null, "dead-0@7", now, skipped);
     reports = List.of(reportAtEnd(0).with(true, List.of(problem)), reportAtEnd(1));
     run("id: r, action: deadLetters");
     assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);

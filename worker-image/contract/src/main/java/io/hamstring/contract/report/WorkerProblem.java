@@ -1,24 +1,42 @@
 package io.hamstring.contract.report;
 
 import java.time.Instant;
+import java.util.List;
 
 /**
  * A problem that slows or stops a whole worker, and can persist across several recoveries.
  *
  * @param code the general code of {@code kind} if there is no specific one
  * @param detail what the worker has observed
+ * @param deadLetters the first 100 skipped dead letters of {@link Kind#DEAD_LETTERS_WITHOUT_BODY};
+ *     empty for other kinds, and if the report contains none
  */
-public record WorkerProblem(Kind kind, ProblemCode code, String detail, Instant since) {
+public record WorkerProblem(
+    Kind kind, ProblemCode code, String detail, Instant since, List<DeadLetter> deadLetters) {
 
   public WorkerProblem {
     code = code == null ? ProblemCode.general(kind) : code;
-    // This kind's detail is a list with a limited number of entries, and must stay whole.
-    detail = kind == Kind.DEAD_LETTERS_WITHOUT_BODY ? detail : Details.bounded(detail);
+    detail = Details.bounded(detail);
+    deadLetters = deadLetters == null ? List.of() : List.copyOf(deadLetters);
+  }
+
+  /** Creates a problem that lists no dead letters. */
+  public WorkerProblem(Kind kind, ProblemCode code, String detail, Instant since) {
+    this(kind, code, detail, since, List.of());
   }
 
   /** Creates a problem with the general code of its kind. */
   public WorkerProblem(Kind kind, String detail, Instant since) {
     this(kind, null, detail, since);
+  }
+
+  /** The position of a dead letter in the dead-letter topic. */
+  public record DeadLetter(String topic, int partition, long offset) {
+
+    @Override
+    public String toString() {
+      return topic + "-" + partition + "@" + offset;
+    }
   }
 
   /** The kinds of problems. Each has a {@link ProblemCode} with the same name. */
@@ -43,10 +61,7 @@ public record WorkerProblem(Kind kind, ProblemCode code, String detail, Instant 
     TRIAL_FAILED,
     /** The worker was asked to reprocess dead letters, but its stage is stateful. */
     DEAD_LETTERS_REFUSED,
-    /**
-     * Some dead letters lack the original record and cannot be reprocessed. The detail lists them,
-     * separated by spaces.
-     */
+    /** Some dead letters lack the original record and cannot be reprocessed. */
     DEAD_LETTERS_WITHOUT_BODY,
     /** The system in which the stage stores its offsets has lost records that were delivered. */
     DELIVERIES_LOST,

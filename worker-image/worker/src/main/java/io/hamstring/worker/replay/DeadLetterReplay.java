@@ -2,7 +2,9 @@ package io.hamstring.worker.replay;
 
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.records.DeadLetterRange;
+import io.hamstring.contract.report.Details;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerProblem.DeadLetter;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.PollResult;
@@ -17,8 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +44,7 @@ public final class DeadLetterReplay {
   /** The dead letters to reprocess, or null if there are none. */
   private final DeadLetterRange range;
 
-  private final Set<String> withoutBody = new ConcurrentSkipListSet<>();
+  private final Set<DeadLetter> withoutBody = new CopyOnWriteArraySet<>();
 
   /**
    * Creates the replay of a worker, which may have nothing to do.
@@ -90,13 +93,24 @@ public final class DeadLetterReplay {
       return List.of(
           new WorkerProblem(WorkerProblem.Kind.DEAD_LETTERS_REFUSED, "the stage has state", since));
     }
-    return withoutBody.isEmpty()
+    var skipped = List.copyOf(withoutBody);
+    return skipped.isEmpty()
         ? List.of()
         : List.of(
             new WorkerProblem(
                 WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY,
-                String.join(" ", withoutBody),
-                since));
+                null,
+                describe(skipped),
+                since,
+                skipped));
+  }
+
+  /** Lists as many positions as fit into a detail, so that none is cut in the middle. */
+  private static String describe(List<DeadLetter> deadLetters) {
+    var all = deadLetters.stream().map(DeadLetter::toString).collect(Collectors.joining(" "));
+    return all.length() <= Details.MAX_LENGTH
+        ? all
+        : all.substring(0, all.lastIndexOf(' ', Details.MAX_LENGTH));
   }
 
   /**
@@ -133,7 +147,7 @@ public final class DeadLetterReplay {
       if (ReplayedRecord.text(record, DeadLetterHeaders.BODY).equals(DeadLetterHeaders.WHOLE)) {
         replayed.add(ReplayedRecord.of(record, settings.stage()));
       } else {
-        var position = record.partition() + "@" + record.offset();
+        var position = new DeadLetter(topic(), record.partition().number(), record.offset());
         LOG.warn(
             "cannot replay the dead letter at {} because it does not contain the original"
                 + " record's content; the dead letter's headers identify the input record",

@@ -7,6 +7,7 @@ import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.records.DeadLetterRange;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerProblem.DeadLetter;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.recovery.client.PollResult;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +53,27 @@ class DeadLetterReplayTest {
   }
 
   @Test
+  void aLongListOfSkippedDeadLettersIsCutOnlyBetweenPositions() {
+    long first = 1_000_000_000_000L;
+    var range = DeadLetterRange.parse(String.valueOf(2 * first));
+    var longReplay =
+        new DeadLetterReplay(
+            SETTINGS, (StageProcessor<Void>) (batch, state) -> null, range, Instant.EPOCH);
+    var letters =
+        LongStream.range(first, first + 150)
+            .mapToObj(offset -> deadLetter(offset, "a", "in", "unreadable"))
+            .toList();
+
+    longReplay.filter(new PollResult(Map.of(DEAD, letters), Map.of(), Map.of()));
+
+    var problem = longReplay.problems().get(0);
+    assertThat(problem.deadLetters()).hasSize(100);
+    assertThat(problem.detail().split(" "))
+        .hasSize(71)
+        .allMatch(one -> one.matches("dead-0@\\d{13}"));
+  }
+
+  @Test
   void onlyWholeDeadLettersOfThisStageBeforeTheEndPass() {
     var polled =
         poll(
@@ -67,6 +90,8 @@ class DeadLetterReplayTest {
         .containsEntry(INPUT, Position.at(70));
     assertThat(polled.records().get(INPUT)).hasSize(1);
     assertThat(replay.problems()).extracting(WorkerProblem::detail).containsExactly("dead-0@3");
+    assertThat(replay.problems().get(0).deadLetters())
+        .containsExactly(new DeadLetter("dead", 0, 3));
     assertThat(replay.settings().stage().inputs()).containsExactly("in", "dead");
   }
 
