@@ -1,6 +1,8 @@
 package io.hamstring.operator.kafka;
 
 import io.hamstring.contract.TokenFailures;
+import io.hamstring.contract.report.LoginFailures;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import java.util.Optional;
@@ -34,10 +36,14 @@ public final class AdminErrorClassifier {
 
   public static ClusterConnectivity connectivityAfter(Throwable failure) {
     var cause = causeOf(failure);
-    if (isNotAuthorized(cause)) {
-      return new ClusterConnectivity(ClusterConnectivity.State.NOT_AUTHORIZED, messageOf(cause));
+    if (cause instanceof AuthorizationException) {
+      return new ClusterConnectivity(
+          ClusterConnectivity.State.NOT_AUTHORIZED, messageOf(cause), ProblemCode.NOT_AUTHORIZED);
     }
-    return new ClusterConnectivity(
+    if (cause instanceof AuthenticationException) {
+      return withLoginCode(ClusterConnectivity.State.NOT_AUTHORIZED, messageOf(cause));
+    }
+    return withLoginCode(
         cause instanceof InvalidConfigurationException
             ? ClusterConnectivity.State.MISCONFIGURED
             : ClusterConnectivity.State.UNREACHABLE,
@@ -55,13 +61,17 @@ public final class AdminErrorClassifier {
       deepest = deepest.getCause();
       refused |= isInvalidSetting(deepest);
     }
-    return new ClusterConnectivity(
+    return withLoginCode(
         refused ? ClusterConnectivity.State.MISCONFIGURED : ClusterConnectivity.State.UNREACHABLE,
         messageOf(deepest).contains(ALLOWED_TOKEN_URLS)
             ? "the operator is not allowed to request access tokens from this address; add it"
                 + " to kafka.allowedTokenUrls in the values of the operator's chart"
             : (TokenFailures.isFromTokenLogin(deepest) ? TokenFailures.UNUSABLE_TOKEN + ": " : "")
                 + messageOf(deepest));
+  }
+
+  private static ClusterConnectivity withLoginCode(ClusterConnectivity.State state, String error) {
+    return new ClusterConnectivity(state, error, LoginFailures.codeOf(error).orElse(null));
   }
 
   /** An unreadable certificate or key is an invalid setting, too. It is found in a nested cause. */

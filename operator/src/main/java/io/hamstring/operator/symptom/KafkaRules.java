@@ -76,7 +76,7 @@ final class KafkaRules {
   }
 
   private static Optional<Message> operatorCannotLogIn(ClusterConnectivity cluster) {
-    return Remedies.forOperatorLogin(cluster.detail())
+    return Remedies.forOperatorLogin(cluster.code())
         .map(
             remedy ->
                 Message.of(
@@ -152,7 +152,7 @@ final class KafkaRules {
                   Message.of(
                       "Kafka denied access to the operator: %s; %s",
                       latest.cluster().detail(),
-                      latest.cluster().detail().contains("uthorization failed")
+                      latest.cluster().code() == ProblemCode.NOT_AUTHORIZED
                           ? "grant the permission to the operator's Kafka user"
                           : "correct its credentials in spec.kafka")));
     }

@@ -1,6 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.report.LoginFailures;
 import io.hamstring.contract.report.ProblemCode;
 import java.util.Optional;
 
@@ -84,9 +83,11 @@ final class Remedies {
         });
   }
 
-  /** Like {@link #forLogin}, for an error of the operator, which can have its own login. */
-  static Optional<String> forOperatorLogin(String error) {
-    return LoginFailures.codeOf(error)
+  /**
+   * Like {@link #forLogin}, for the operator, which can have its own login. The code can be null.
+   */
+  static Optional<String> forOperatorLogin(ProblemCode code) {
+    return Optional.ofNullable(code)
         .flatMap(Remedies::forLogin)
         .map(
             remedy ->

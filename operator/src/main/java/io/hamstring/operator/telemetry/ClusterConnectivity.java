@@ -1,13 +1,21 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.ProblemCode;
+
 /**
  * Whether the operator can reach a Kafka cluster.
  *
  * @param detail the client's error message, or empty
+ * @param code {@code NOT_AUTHORIZED} for a missing permission, the specific code of a failed login
+ *     or TLS handshake, or null
  */
-public record ClusterConnectivity(State state, String detail) {
+public record ClusterConnectivity(State state, String detail, ProblemCode code) {
 
   public static final ClusterConnectivity REACHABLE = new ClusterConnectivity(State.REACHABLE, "");
+
+  public ClusterConnectivity(State state, String detail) {
+    this(state, detail, null);
+  }
 
   public enum State {
     REACHABLE,

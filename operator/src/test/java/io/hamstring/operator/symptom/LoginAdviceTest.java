@@ -2,12 +2,22 @@ package io.hamstring.operator.symptom;
 
 import static io.hamstring.operator.symptom.ObservedStage.caughtUp;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.LoginFailures;
+import io.hamstring.operator.kafka.AdminErrorClassifier;
 import io.hamstring.operator.telemetry.StageObservations.Report;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The advice for the errors that workers report when they cannot connect or log in. */
 class LoginAdviceTest {
@@ -49,5 +59,23 @@ class LoginAdviceTest {
 
     assertThat(verdict.reason()).startsWith("Workers");
     assertThat(verdict.message()).contains(remedy).doesNotContain(wrong);
+  }
+
+  private static Stream<Arguments> refusalsOfTheOperator() {
+    return Stream.of(
+        arguments(new ClusterAuthorizationException("needs DESCRIBE"), "grant the permission"),
+        arguments(new TopicAuthorizationException(Set.of("invalid_token")), "grant the permission"),
+        arguments(new SaslAuthenticationException("Authorization failed"), "its credentials"),
+        arguments(new SslAuthenticationException("PKIX path failed"), "trustedCertificates"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("refusalsOfTheOperator")
+  void theOperatorsRemedyFollowsTheTypeOfItsError(Exception error, String remedy) {
+    var stage = new ObservedStage();
+
+    stage.see(0, caughtUp(0).cluster(AdminErrorClassifier.connectivityAfter(error)));
+
+    assertThat(stage.verdict(SymptomType.NOT_AUTHORIZED).message()).contains(remedy);
   }
 }
