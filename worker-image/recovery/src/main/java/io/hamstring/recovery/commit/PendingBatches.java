@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The processed batches that are not in an open transaction: batches waiting for the next
@@ -73,18 +74,20 @@ public final class PendingBatches {
 
   /** The total size of the output records of all waiting, aborted and held batches. */
   long outputBytes() {
-    long bytes = outputBytes + (aborted == null ? 0 : aborted.outputBytes());
-    for (var batch : held) {
-      bytes += batch.outputBytes();
-    }
-    return bytes;
+    return outputBytes + notWaiting(Transaction::outputBytes, ProcessedBatch::outputBytes);
   }
 
   /** The memory of the outputs and state changes of all waiting, aborted and held batches. */
   long memory() {
-    long bytes = outputBytes + retainedBytes + (aborted == null ? 0 : aborted.memory());
+    return outputBytes + retainedBytes + notWaiting(Transaction::memory, ProcessedBatch::memory);
+  }
+
+  /** The size of the aborted and held batches. */
+  private long notWaiting(
+      ToLongFunction<Transaction> ofTransaction, ToLongFunction<ProcessedBatch> ofBatch) {
+    long bytes = aborted == null ? 0 : ofTransaction.applyAsLong(aborted);
     for (var batch : held) {
-      bytes += batch.memory();
+      bytes += ofBatch.applyAsLong(batch);
     }
     return bytes;
   }
