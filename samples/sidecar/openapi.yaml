@@ -153,8 +153,7 @@ components:
           description: >-
             The original input topic, present only for replayed dead letters. If the field is absent, the request's
             `topic` is the original topic. The value is null if the topic is unknown, which happens when the stage has
-            multiple inputs and the record failed again in a replay by a worker older than 0.4.0. Those workers never
-            send this field.
+            multiple inputs and the record failed again in a replay by a worker older than 0.4.0.
         key: {type: string, nullable: true, description: The key as text. Null if the record has no key.}
         keyBase64: {type: string, format: byte, description: A key that is not valid UTF-8.}
         value: {nullable: true, description: The value as JSON. Null if the record has no value.}

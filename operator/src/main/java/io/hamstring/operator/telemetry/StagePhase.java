@@ -12,7 +12,7 @@ public enum StagePhase {
   ON_TRIAL,
   /**
    * The rollout is paused because a new worker is ready but is not processing records. This applies
-   * only to a worker that runs no canary trial of its own, such as one of an earlier release.
+   * only to a worker that runs no canary trial, because it cannot read its rollout ConfigMap.
    */
   ROLLOUT_HALTED,
   /** The new version does not work, or the cluster has no capacity for it. */

@@ -32,7 +32,6 @@ public record StateReport(
     List<Warning> warnings) {
 
   public StateReport {
-    // Earlier releases report no warnings.
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
   }
 
