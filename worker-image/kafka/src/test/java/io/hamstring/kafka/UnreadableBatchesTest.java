@@ -2,6 +2,7 @@ package io.hamstring.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -14,18 +15,22 @@ import io.hamstring.kafka.internals.BrokerConnection;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordProcessor;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -164,6 +169,35 @@ class UnreadableBatchesTest {
           .returns(8L, Finding::offset)
           .returns(9L, Finding::endOffset);
       assertThat(scanner.scan(partition, 0, 3_000)).isEmpty();
+    }
+  }
+
+  /** If this fails, a consumer may be able to find the end of a batch without the scan. */
+  @Test
+  void aConsumerAllocatesARecordEvenIfItStartsAfterItInTheSameBatch() {
+    int large = 20_000_000;
+    var settings = new HashMap<String, Object>();
+    settings.put("bootstrap.servers", kafka.broker().internalServers());
+    var batching = new HashMap<>(settings);
+    batching.putAll(Map.of("compression.type", "zstd", "linger.ms", 60_000));
+    batching.putAll(Map.of("batch.size", large + large / 2, "max.request.size", 2 * large));
+    try (var producer =
+        new KafkaProducer<>(batching, new StringSerializer(), new StringSerializer())) {
+      producer.send(new ProducerRecord<>(in, 0, null, "x".repeat(large)));
+      producer.send(new ProducerRecord<>(in, 0, null, "small"));
+    }
+    var partition = new TopicPartition(in, 0);
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    try (var consumer =
+        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, 1);
+      long before = threads.getCurrentThreadAllocatedBytes();
+      var records = consumer.poll(Duration.ofSeconds(30));
+
+      assertThat(threads.getCurrentThreadAllocatedBytes() - before).isGreaterThan(large);
+      assertThat(records).extracting(ConsumerRecord::value).containsExactly("small");
     }
   }
 
