@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -153,6 +154,14 @@ public record AuditReport(
     return missing == 0
         && stages.stream().allMatch(StageResult::exactlyOnce)
         && (sink == null || sink.expected() == sink.rowsFinal());
+  }
+
+  /** Why the audit fails the run; empty if it passes. */
+  public Optional<String> failure() {
+    return exactlyOnce()
+        ? Optional.empty()
+        : Optional.of(
+            "the audit did not find each record exactly once; see its result for details");
   }
 
   /** Writes the report as JSON. */

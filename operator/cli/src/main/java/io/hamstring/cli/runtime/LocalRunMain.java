@@ -256,12 +256,12 @@ public final class LocalRunMain implements Callable<Integer> {
           out.println("clickhouse  " + sink.url() + ", database " + PipelineFile.DATABASE);
         }
         cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
-        tables.write(
-            run.asOperator(),
-            run.asWorker(),
-            userKafka == null || file.resolve().createTopics(),
-            progressDisplay::print);
         try {
+          tables.write(
+              run.asOperator(),
+              run.asWorker(),
+              userKafka == null || file.resolve().createTopics(),
+              progressDisplay::print);
           run.create(entries);
           report = feedAndAudit(cluster, run, input, sink, registry);
         } catch (RunFailedException | IOException e) {
@@ -394,7 +394,7 @@ public final class LocalRunMain implements Callable<Integer> {
     if (options.output != null) {
       out.println("output: " + options.output);
     }
-    out.println("page:   " + run.writePage(report.lines()));
+    out.println("page:   " + run.writeResult(report));
   }
 
   private void printAddresses(LocalCluster cluster, PipelineFile file, PipelineRun run) {

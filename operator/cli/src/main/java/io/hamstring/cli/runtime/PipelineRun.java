@@ -355,8 +355,14 @@ final class PipelineRun implements AutoCloseable {
     }
   }
 
+  /** Adds the audit's result to the page, and returns the page's path. */
+  Path writeResult(AuditReport report) throws IOException {
+    report.failure().ifPresent(cause -> page.setFailure(cause, List.of()));
+    return writePage(report.lines());
+  }
+
   /** Writes a page that shows which worker read which partition, and returns its path. */
-  Path writePage(List<String> result) throws IOException {
+  private Path writePage(List<String> result) throws IOException {
     var path = cluster.folder().resolve(PAGE);
     page.write(path, "Pipeline " + file.name(), pipelineMonitor.stages(), result);
     return path;

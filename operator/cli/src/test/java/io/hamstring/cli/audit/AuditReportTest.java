@@ -48,6 +48,8 @@ class AuditReportTest {
     assertThat(report(0, 0, 4).lost()).isEqualTo(4);
     assertThat(report(0, 0, 4).exactlyOnce()).isFalse();
     assertThat(report(0, 0, 0).exactlyOnce()).isTrue();
+    assertThat(report(0, 0, 0).failure()).isEmpty();
+    assertThat(report(0, 0, 1).failure()).isPresent();
   }
 
   @Test

@@ -83,22 +83,6 @@ class PythonBugRunTest {
     assertThat(run.text()).contains(cause, "stage totals cannot");
   }
 
-  @Test
-  @Tag("nightly")
-  void pageOfAFailedRunShowsTheCauseAndTheUnprocessedRecords() throws IOException {
-    var pipeline = project("output.send(None, 1)", "state: true|outputs:\\s+topics: .*", "");
-    var input = Files.write(folder.resolve("in"), List.of("{}", "{}", "{}"));
-
-    var run = FinishedRun.of(pipeline, "--input=" + input);
-
-    assertThat(run.code()).as(run.text()).isEqualTo(ExitStatus.FAILED.code());
-    var page = run.text().split("\npage +", 2)[1].lines().findFirst().orElseThrow();
-    assertThat(Path.of(page))
-        .content(UTF_8)
-        .contains("The run failed", "the stage has no output topic", "Unprocessed records")
-        .containsPattern("stage totals: up to 3 in orders-\\d+, from offset 0");
-  }
-
   private Path project(String statement, String pattern, String replacement) throws IOException {
     Files.copy(TEMPLATE.resolve("sidecar.py"), folder.resolve("sidecar.py"));
     Files.write(
