@@ -9,6 +9,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.path.NodePath;
 import io.hamstring.contract.settings.FormatSettings.Mapping;
+import io.hamstring.formats.codec.JsonSchemaBranchIndex.Branch;
 import io.hamstring.formats.schema.Codec;
 import io.hamstring.formats.schema.Decoded;
 import io.hamstring.formats.schema.MismatchException;
@@ -39,14 +40,17 @@ final class JsonSchemaCodec implements Codec {
   private final Schema schema;
   private final Mapping mapping;
   private final String title;
-  private final List<Branch> branches = new ArrayList<>();
+
+  /** The branches of the schema's top-level {@code oneOf} or {@code anyOf}. */
+  private final JsonSchemaBranchIndex branches;
+
+  /** The name of each branch, or null if it has none. */
+  private final List<String> branchNames = new ArrayList<>();
+
   private final Set<String> types;
   private final Set<String> propertyNames;
   private final boolean hasPatternProperties;
   private volatile boolean hasRefusedInput;
-
-  /** A branch of the schema's top-level {@code oneOf} or {@code anyOf}. The name may be null. */
-  private record Branch(String name, Schema schema, JsonSchemaConstants constants) {}
 
   JsonSchemaCodec(SchemaSource source, Mapping mapping) {
     this.mapping = mapping;
@@ -67,12 +71,14 @@ final class JsonSchemaCodec implements Codec {
     hasPatternProperties = outline.hasPatternProperties();
     var keyword = JsonSchemaOutline.unionKeyword(schema.getSchemaNode());
     var union = schema.getSchemaNode().path(keyword);
+    var schemas = new ArrayList<Schema>();
     for (int i = 0; union.isArray() && i < union.size(); i++) {
       var branch = schema.getSubSchema(SchemaLocation.Fragment.of("/" + keyword + "/" + i));
       branch.initializeValidators();
-      branches.add(
-          new Branch(outline.nameOf(union.get(i)), branch, new JsonSchemaConstants(branch)));
+      schemas.add(branch);
+      branchNames.add(outline.nameOf(union.get(i)));
     }
+    branches = new JsonSchemaBranchIndex(schemas);
   }
 
   @Override
@@ -94,26 +100,28 @@ final class JsonSchemaCodec implements Codec {
    * branch does not allow.
    */
   private String typeName(JsonNode json, JsonSchemaValidation validation) throws MismatchException {
-    var candidates = new ArrayList<Branch>();
-    for (var branch : branches) {
-      if (!branch.constants.exclude(json)) {
-        candidates.add(branch);
-      }
+    var candidates = branches.candidatesFor(json);
+    if (candidates.size() == 1 && candidates.get(0).constants().areIn(json)) {
+      var name = nameOf(candidates.get(0));
+      return name == null ? title : name;
     }
-    boolean isSelected = candidates.size() == 1 && candidates.get(0).constants.areIn(json);
-    candidates.removeIf(branch -> branch.name == null);
-    var fitting = isSelected ? candidates : matching(candidates, validation);
-    if (fitting.isEmpty() && !candidates.isEmpty() && removeNulls(json, name -> true)) {
-      fitting = matching(candidates, validation);
+    var named = candidates.stream().filter(branch -> nameOf(branch) != null).toList();
+    var fitting = matching(named, validation);
+    if (fitting.isEmpty() && !named.isEmpty() && removeNulls(json, name -> true)) {
+      fitting = matching(named, validation);
     }
-    return fitting.size() == 1 ? fitting.get(0).name : title;
+    return fitting.size() == 1 ? nameOf(fitting.get(0)) : title;
+  }
+
+  private String nameOf(Branch branch) {
+    return branchNames.get(branch.position());
   }
 
   private static List<Branch> matching(List<Branch> candidates, JsonSchemaValidation validation)
       throws MismatchException {
     var fitting = new ArrayList<Branch>();
     for (var branch : candidates) {
-      if (validation.firstError(branch.schema) == null) {
+      if (validation.firstError(branch.schema()) == null) {
         fitting.add(branch);
       }
     }

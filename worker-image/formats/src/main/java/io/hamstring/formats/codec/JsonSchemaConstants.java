@@ -22,7 +22,8 @@ final class JsonSchemaConstants {
 
   private final List<Member> members = new ArrayList<>();
 
-  private record Member(String name, Set<JsonNode> values) {}
+  /** A member and the values that it is allowed to have. */
+  record Member(String name, Set<JsonNode> values) {}
 
   JsonSchemaConstants(Schema schema) {
     for (var keyword : keywordsOf(schema)) {
@@ -31,6 +32,16 @@ final class JsonSchemaConstants {
       }
     }
     members.sort(Comparator.comparingInt(member -> member.values.size()));
+  }
+
+  List<Member> members() {
+    return members;
+  }
+
+  /** Whether the constants allow a value that some schema lists for the member with this name. */
+  boolean allow(String name, JsonNode value) {
+    return members.stream()
+        .allMatch(member -> !member.name.equals(name) || member.values.contains(value));
   }
 
   /** Whether the value is certain to violate the schema. */

@@ -29,7 +29,7 @@ final class JsonSchemaUnion extends BaseKeywordValidator {
   private final List<Schema> branches;
 
   /** Computed on first use, because references cannot be followed while a schema is being built. */
-  private volatile List<JsonSchemaConstants> constants;
+  private volatile JsonSchemaBranchIndex index;
 
   private enum Kind implements Keyword {
     ONE_OF,
@@ -91,14 +91,15 @@ final class JsonSchemaUnion extends BaseKeywordValidator {
             && !context.isUnevaluatedItemsPresent();
     Error first = null;
     int matches = 0;
-    for (int i = 0; i < branches.size() && !(stopsAtFirst && matches > 0); i++) {
-      if (!constants().get(i).exclude(json)) {
-        var errors = errorsOf(i, context, json, root, location);
-        if (errors.isEmpty()) {
-          matches++;
-        } else if (first == null) {
-          first = errors.get(0);
-        }
+    for (var branch : index().candidatesFor(json)) {
+      var errors = errorsOf(branch.position(), context, json, root, location);
+      if (errors.isEmpty()) {
+        matches++;
+      } else if (first == null) {
+        first = errors.get(0);
+      }
+      if (stopsAtFirst && matches > 0) {
+        break;
       }
     }
     if (kind == Kind.ONE_OF ? matches != 1 : matches == 0) {
@@ -107,11 +108,11 @@ final class JsonSchemaUnion extends BaseKeywordValidator {
     }
   }
 
-  private List<JsonSchemaConstants> constants() {
-    if (constants == null) {
-      constants = branches.stream().map(JsonSchemaConstants::new).toList();
+  private JsonSchemaBranchIndex index() {
+    if (index == null) {
+      index = new JsonSchemaBranchIndex(branches);
     }
-    return constants;
+    return index;
   }
 
   private List<Error> errorsOf(
