@@ -3,25 +3,35 @@ const { createHash } = require('node:crypto');
 const { createServer } = require('node:http');
 const { json } = require('node:stream/consumers');
 
+const TTL_HOURS = 24;
+
 function deduplicate({ requestId, records }) {
   const result = { requestId, outputs: [], drops: [], rejections: [], states: [] };
-  // A key occurs at most once per request, so stateBase64 is always current.
-  for (const { id, key, keyBase64, valueBase64, stateBase64 } of records) {
+  // stateBase64 is the state before the request, so keep the changes of earlier records until the response.
+  const changes = new Map();
+  for (const { id, timestamp, key, keyBase64, valueBase64, stateBase64 } of records) {
     // A UTF-8 key arrives in key, and a binary key in keyBase64. Copy both: JSON omits the undefined one.
     const output = { key, keyBase64, sources: [id] };
+    const changeKey = keyBase64 ?? `text:${key}`;
+    const state = changes.get(changeKey) ?? { digest: stateBase64, expiresAt: Infinity };
     if (key === null) {
       result.rejections.push({ id, reason: 'the record has no key' });
+    } else if (timestamp >= state.expiresAt) {
+      // Only the worker decides whether state has expired. It sends the remaining records again.
+      return { ...result, stop: { id } };
     } else if (valueBase64 === undefined) {
       // Forward the tombstone, and delete the state.
       result.outputs.push({ ...output, value: null });
       result.states.push({ id, value: null });
+      changes.set(changeKey, { digest: null, expiresAt: Infinity });
     } else {
       const digest = createHash('sha256').update(Buffer.from(valueBase64, 'base64')).digest('base64');
-      if (digest === stateBase64) {
+      if (digest === state.digest) {
         result.drops.push({ id, rule: 'unchanged' });
       } else {
         result.outputs.push({ ...output, valueBase64 });
-        result.states.push({ id, valueBase64: digest, timeToLive: '24h' });
+        result.states.push({ id, valueBase64: digest, timeToLive: `${TTL_HOURS}h` });
+        changes.set(changeKey, { digest, expiresAt: timestamp + TTL_HOURS * 3_600_000 });
       }
     }
   }
@@ -29,6 +39,8 @@ function deduplicate({ requestId, records }) {
 }
 
 const server = createServer(async (request, response) => {
+  // Without repeated-keys, a frequent key would take one request per record.
+  response.setHeader('Hamstring-Features', 'repeated-keys, stop');
   if (request.method !== 'POST') {
     response.writeHead(request.url === '/ready' ? 200 : 404).end();
     return;
