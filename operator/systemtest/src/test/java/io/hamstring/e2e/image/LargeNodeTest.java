@@ -14,6 +14,7 @@ import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.e2e.scale.ContainerProcess;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.StateSnapshot;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulRecordProcessor;
 import java.io.IOException;
@@ -54,8 +55,8 @@ class LargeNodeTest {
               "../../worker-image/worker/target/hamstring-worker-image.tar"));
   private static final int PARTITIONS = 6;
 
-  /** Their entries take 58 of the 61 MiB that a default worker has for state. */
-  private static final int KEYS = 180_000;
+  /** A default worker has 61.4 MiB for state. */
+  private static final long STATE_BYTES = 60 << 20;
 
   private static final int VALUE_BYTES = 200;
   private static final int PAYMENTS = 600_000;
@@ -114,16 +115,28 @@ class LargeNodeTest {
     var stage =
         "type: custom, class_name: %s, outputs: [{topic: fourth}]".formatted(Count.class.getName());
 
+    int count = keysThatFillTheStores();
+
     for (int run = 1; run <= 2; run++) {
-      write("counts", 2 * KEYS, number -> (number % KEYS + " ".repeat(300)).getBytes(UTF_8));
-      runUntil("counts", stage, run * 2 * KEYS, 384);
+      write("counts", 2 * count, number -> (number % count + " ".repeat(300)).getBytes(UTF_8));
+      runUntil("counts", stage, run * 2L * count, 384);
     }
 
     var keys =
         CommittedRecords.of(broker.bootstrapServers(), "fourth").stream()
             .map(record -> new String(record.value(), UTF_8))
             .toList();
-    assertThat(keys.stream().distinct().count()).isEqualTo(keys.size()).isEqualTo(KEYS);
+    assertThat(keys.stream().distinct().count()).isEqualTo(keys.size()).isEqualTo(count);
+  }
+
+  /** A multiple of the partition count, so that each key stays in one partition. */
+  private static int keysThatFillTheStores() {
+    var store = StateSnapshot.EMPTY.open();
+    int keys = 0;
+    while (keys % PARTITIONS != 0 || store.snapshot().totals().memory() < STATE_BYTES) {
+      store.put(Integer.toString(keys++), new byte[VALUE_BYTES]);
+    }
+    return keys;
   }
 
   @Test

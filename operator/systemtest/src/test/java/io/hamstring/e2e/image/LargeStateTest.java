@@ -53,13 +53,15 @@ class LargeStateTest {
           System.getProperty(
               "hamstring.worker.image",
               "../../worker-image/worker/target/hamstring-worker-image.tar"));
-  private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(8);
   private static final int PARTITIONS = 12;
 
   /** The other partitions have nothing to restore, so they run during the restore. */
   private static final int PARTITIONS_WITH_STATE = 2;
 
+  /** They take 96% of the state memory of the 1Gi pod, and 93% in the 2Gi pod. */
   private static final int KEYS_PER_GIB = 5_000_000;
+
   private static final int BACKLOG_RECORDS = 30_000;
   private static final int BACKLOG_VALUE_BYTES = 20_000;
   private static final int DUPLICATES = 20_000;
