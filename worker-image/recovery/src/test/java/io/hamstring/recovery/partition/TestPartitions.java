@@ -54,6 +54,11 @@ public final class TestPartitions {
     partition.offsetCommitted(partition.commits.offsetToCommit().orElseThrow());
   }
 
+  /** Replaces the committed state. */
+  public static void setState(PartitionState partition, Object state) {
+    partition.checkpoint.reset(state);
+  }
+
   /** Adds records as a poll does. */
   public static void fetch(PartitionState partition, List<InputRecord> records, long nextOffset) {
     if (!records.isEmpty()) {
