@@ -54,7 +54,7 @@ final class DeduplicationStage {
   }
 
   /** A random 36-byte ID that depends only on the event's number. */
-  private static byte[] id(int event) {
+  static byte[] id(int event) {
     var random = new SplittableRandom(event);
     return new UUID(random.nextLong(), random.nextLong()).toString().getBytes(UTF_8);
   }

@@ -59,7 +59,7 @@ public final class StoreMemoryMain {
     return (double) (liveBytes() - before) / store.totals().entries();
   }
 
-  private static long liveBytes() {
+  static long liveBytes() {
     var memory = ManagementFactory.getMemoryMXBean();
     memory.gc();
     return memory.getHeapMemoryUsage().getUsed();
