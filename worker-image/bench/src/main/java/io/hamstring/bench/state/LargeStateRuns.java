@@ -110,13 +110,17 @@ public final class LargeStateRuns {
   public void memory() throws IOException, InterruptedException {
     for (var build : builds) {
       System.out.printf("memory, %s: ", build.name);
-      run(new WorkerJvm(LIVE_HEAP_OPTIONS, build.classPath), StoreMemoryMain.class, String.valueOf(keys));
+      run(
+          new WorkerJvm(LIVE_HEAP_OPTIONS, build.classPath),
+          StoreMemoryMain.class,
+          String.valueOf(keys));
     }
   }
 
   /**
    * Measures how many keys fit into a default pod, and into a 1Gi pod with the highest allowed
-   * {@code stateMemoryPercent}. The bound for Kafka Streams applies to that pod's heap, and to a larger one.
+   * {@code stateMemoryPercent}. The bound for Kafka Streams applies to that pod's heap, and to a
+   * larger one.
    */
   public void capacity() throws IOException, InterruptedException {
     for (var build : builds) {
