@@ -39,44 +39,71 @@ import java.util.stream.IntStream;
 record LookupBenchmark(
     BenchBroker broker, Path folder, ClientSettings clients, int rows, Schedule schedule) {
 
-  private static final Input ORDERS = Input.ofOrders(100_000);
+  static final Input ORDERS = Input.ofOrders(100_000);
 
   /** A rate that no candidate has reached, used to size the input so that it never runs out. */
-  private static final double MAX_ORDERS_PER_SECOND = 200_000;
+  static final double MAX_ORDERS_PER_SECOND = 200_000;
 
   private static final int LOAD_ROUNDS = 3;
 
   void throughput() throws IOException {
     var merchants = filledTable(rows);
     var candidates = new LookupCandidates(merchants, clients);
-    var runner =
-        runner(
-            Throughput::recordsPerSecond,
-            (Throughput run) -> format("%,12.0f records/s", run.recordsPerSecond()));
-    try (var measurement =
-        new ThroughputMeasurement(
-            broker, folder, ORDERS, MAX_ORDERS_PER_SECOND, schedule.warmUp(), schedule.window())) {
-      Function<Candidate, Entry<Throughput>> entry =
-          candidate ->
-              new Entry<>(
-                  candidate.name(),
-                  time -> measurement.measure(candidate, merchants.newCheck(ORDERS), time));
-      var peers = candidates.streams().withEachSetting().stream().map(entry).toList();
+    try (var backlog = backlog(MAX_ORDERS_PER_SECOND)) {
+      var peers = candidates.streams().withEachSetting();
       var best =
-          new Rounds<>(runner.run(peers, schedule.forChoice(), " (choice)"), Throughput::candidate)
+          measure(backlog, peers, merchants, schedule.forChoice(), " (choice)")
               .best(StreamsCandidate.PREFIX, Throughput::recordsPerSecond)
               .orElseThrow();
       var peer =
           peers.stream().filter(setting -> setting.name().equals(best)).findFirst().orElseThrow();
-      var entries =
-          List.of(peer, entry.apply(candidates.table()), entry.apply(candidates.hashMap()));
-      var rounds = new Rounds<>(runner.run(entries, schedule), Throughput::candidate);
-      for (var name : rounds.candidates()) {
-        print("%s: %,.0f records/s", name, rounds.median(name, Throughput::recordsPerSecond));
-      }
-      printRatio(best, rounds.ratio(TABLE, best, Throughput::recordsPerSecond), 1.0, true);
-      printRatio(HASH_MAP, rounds.ratio(TABLE, HASH_MAP, Throughput::recordsPerSecond), 0.9, true);
+      var all = List.of(peer, candidates.table(), candidates.hashMap());
+      var rounds = printed(measure(backlog, all, merchants, schedule, ""));
+      printSpeed(rounds, TABLE, best, 1.0);
+      printSpeed(rounds, TABLE, HASH_MAP, 0.9);
     }
+  }
+
+  /** Measures and prints the throughput of candidates that stay below {@code maxRate}. */
+  Rounds<Throughput> throughputOf(List<Candidate> candidates, Merchants merchants, double maxRate)
+      throws IOException {
+    try (var backlog = backlog(maxRate)) {
+      return printed(measure(backlog, candidates, merchants, schedule, ""));
+    }
+  }
+
+  private ThroughputMeasurement backlog(double maxRate) {
+    return new ThroughputMeasurement(
+        broker, folder, ORDERS, maxRate, schedule.warmUp(), schedule.window());
+  }
+
+  private static Rounds<Throughput> measure(
+      ThroughputMeasurement backlog,
+      List<Candidate> candidates,
+      Merchants merchants,
+      Schedule turns,
+      String note)
+      throws IOException {
+    var runner =
+        runner(
+            Throughput::recordsPerSecond,
+            (Throughput run) -> format("%,12.0f records/s", run.recordsPerSecond()));
+    var entries =
+        candidates.stream()
+            .map(
+                candidate ->
+                    new Entry<>(
+                        candidate.name(),
+                        time -> backlog.measure(candidate, merchants.newCheck(ORDERS), time)))
+            .toList();
+    return new Rounds<>(runner.run(entries, turns, note), Throughput::candidate);
+  }
+
+  private static Rounds<Throughput> printed(Rounds<Throughput> rounds) {
+    for (var name : rounds.candidates()) {
+      print("%s: %,.0f records/s", name, rounds.median(name, Throughput::recordsPerSecond));
+    }
+    return rounds;
   }
 
   /**
@@ -136,13 +163,23 @@ record LookupBenchmark(
   void latency() throws IOException {
     var merchants = filledTable(rows);
     var candidates = new LookupCandidates(merchants, clients);
+    var rounds = latencyOf(List.of(candidates.table(), candidates.hashMap()), merchants);
+    var added = addedLatency(rounds, TABLE, HASH_MAP);
+    printResult(new Ratio("added latency in ms", added, HASH_MAP, new Ratio.Goal(20, false)));
+    var cores = rounds.ratio(TABLE, HASH_MAP, LightLoad::cores);
+    printResult(
+        new Ratio(TABLE + "/" + HASH_MAP + " (CPU)", cores, HASH_MAP, new Ratio.Goal(1.3, false)));
+  }
+
+  /** Measures and prints the latency of candidates under a light load. */
+  Rounds<LightLoad> latencyOf(List<Candidate> candidates, Merchants merchants) throws IOException {
     var measurement = new LightLoadMeasurement(broker, folder, ORDERS, schedule.warmUp());
     var runner =
         runner(
             run -> 1 / run.cores(),
             (LightLoad run) -> format("%8.1f ms, %.3f cores", run.medianMillis(), run.cores()));
     var entries =
-        List.of(candidates.table(), candidates.hashMap()).stream()
+        candidates.stream()
             .map(
                 candidate ->
                     new Entry<>(
@@ -158,11 +195,13 @@ record LookupBenchmark(
           rounds.median(name, LightLoad::medianMillis),
           rounds.median(name, LightLoad::cores));
     }
-    var ours = rounds.values(TABLE, LightLoad::medianMillis).toArray();
-    var theirs = rounds.values(HASH_MAP, LightLoad::medianMillis).toArray();
-    var added = Estimate.of(IntStream.range(0, ours.length).mapToDouble(i -> ours[i] - theirs[i]));
-    printResult(new Ratio("added latency in ms", added, HASH_MAP, new Ratio.Goal(20, false)));
-    printRatio(HASH_MAP + " (CPU)", rounds.ratio(TABLE, HASH_MAP, LightLoad::cores), 1.3, false);
+    return rounds;
+  }
+
+  static Estimate addedLatency(Rounds<LightLoad> rounds, String name, String other) {
+    var ours = rounds.values(name, LightLoad::medianMillis).toArray();
+    var theirs = rounds.values(other, LightLoad::medianMillis).toArray();
+    return Estimate.of(IntStream.range(0, ours.length).mapToDouble(i -> ours[i] - theirs[i]));
   }
 
   /**
@@ -190,13 +229,13 @@ record LookupBenchmark(
     return isComplete;
   }
 
-  private Merchants filledTable(int size) {
+  Merchants filledTable(int size) {
     var merchants = emptyTable(size);
     broker.write(size, merchants::rowFor);
     return merchants;
   }
 
-  private Merchants emptyTable(int size) {
+  Merchants emptyTable(int size) {
     var topic = "merchants-" + broker.topics("merchants-").size();
     broker.createTopic(topic, Input.PARTITIONS, Map.of("cleanup.policy", "compact"));
     return new Merchants(topic, size);
@@ -206,20 +245,26 @@ record LookupBenchmark(
     return new RoundRunner<>("lookup", System.out, speed, summary);
   }
 
-  private static void printRatio(String other, Estimate estimate, double bound, boolean isMinimum) {
-    printResult(new Ratio(TABLE + "/" + other, estimate, other, new Ratio.Goal(bound, isMinimum)));
+  /**
+   * Prints the ratio of two throughputs.
+   *
+   * @param minimum null if the ratio has no goal
+   */
+  static void printSpeed(Rounds<Throughput> rounds, String name, String other, Double minimum) {
+    var estimate = rounds.ratio(name, other, Throughput::recordsPerSecond);
+    var goal = minimum == null ? null : new Ratio.Goal(minimum, true);
+    printResult(new Ratio(name + "/" + other, estimate, other, goal));
   }
 
-  private static void printResult(Ratio ratio) {
+  static void printResult(Ratio ratio) {
     var estimate = ratio.estimate();
     print(
-        "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
+        "%s: %.2f (90 %% interval %.2f to %.2f)%s",
         ratio.name(),
         estimate.median(),
         estimate.low(),
         estimate.high(),
-        ratio.goal(),
-        ratio.verdict());
+        ratio.goal() == null ? "" : "; goal " + ratio.goal() + ": " + ratio.verdict());
   }
 
   private static String format(String format, Object... values) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "lookup",
     description =
-        "Compares a lookup table with a GlobalKTable of Kafka Streams and with a HashMap. Fails if"
+        "Compares a lookup table with a GlobalKTable of Kafka Streams and with a HashMap, also in Python and with a feeder. Fails if"
             + " an output is wrong, or if the lookup table misses a row.",
     showDefaultValues = true,
     mixinStandardHelpOptions = true)
@@ -31,13 +31,17 @@ final class LookupMain implements Callable<Integer> {
 
   private static final Duration WINDOW = Duration.ofSeconds(2);
   private static final Duration STEADY_STATE = Duration.ofSeconds(1);
+  private static final Duration NEW_JVM_WARM_UP = Duration.ofSeconds(10);
   private static final int MAX_PRELIMINARY_ROUNDS = 3;
 
   private enum Part {
     THROUGHPUT,
     LOAD,
     LATENCY,
-    RACE
+    RACE,
+    PYTHON,
+    BUSY_FEEDER,
+    FED_RACE
   }
 
   @Option(names = "--parts", split = ",", description = "Parts to run: ${COMPLETION-CANDIDATES}.")
@@ -46,7 +50,7 @@ final class LookupMain implements Callable<Integer> {
   @Option(names = "--rows", description = "Number of rows. LOAD also uses ten times as many.")
   private int rows = MAX_ROWS;
 
-  @Option(names = "--writes", description = "Number of new rows per writer in RACE.")
+  @Option(names = "--writes", description = "Number of new rows per writer in RACE and FED_RACE.")
   private int writes = 10_000;
 
   @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
@@ -69,7 +73,9 @@ final class LookupMain implements Callable<Integer> {
       var clients =
           ClientSettings.ofLibrary(
               broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
-      return run(new LookupBenchmark(broker, folder, clients, rows, schedule())) ? 0 : 1;
+      var library = new LookupBenchmark(broker, folder, clients, rows, schedule());
+      var workers = new LookupBenchmark(broker, folder, clients, rows, scheduleOfWorkers());
+      return run(library, new WorkerLookupBenchmark(workers)) ? 0 : 1;
     } finally {
       BenchmarkMain.deleteAll(folder);
     }
@@ -85,7 +91,13 @@ final class LookupMain implements Callable<Integer> {
         preliminary, WarmUp.Length.exactly(preliminary - 1), rounds, STEADY_STATE, WINDOW);
   }
 
-  private boolean run(LookupBenchmark benchmark) throws IOException {
+  /** A worker is a new JVM in each run, so it warms up within that run. */
+  private Schedule scheduleOfWorkers() {
+    var warmUp = rounds < MAX_PRELIMINARY_ROUNDS ? STEADY_STATE : NEW_JVM_WARM_UP;
+    return new Schedule(0, WarmUp.Length.exactly(0), rounds, warmUp, WINDOW);
+  }
+
+  private boolean run(LookupBenchmark benchmark, WorkerLookupBenchmark workers) throws IOException {
     boolean hasPassed = true;
     for (var part : parts) {
       switch (part) {
@@ -93,6 +105,9 @@ final class LookupMain implements Callable<Integer> {
         case LOAD -> benchmark.load();
         case LATENCY -> benchmark.latency();
         case RACE -> hasPassed &= benchmark.race(writes);
+        case PYTHON -> workers.python();
+        case BUSY_FEEDER -> workers.busyFeeder();
+        case FED_RACE -> hasPassed &= workers.fedRace(writes);
       }
     }
     return hasPassed;

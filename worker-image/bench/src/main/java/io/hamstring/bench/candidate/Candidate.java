@@ -26,6 +26,11 @@ public interface Candidate {
     return true;
   }
 
+  /** The number of records that it must have committed before its timed warm-up starts. */
+  default int warmUpRecords() {
+    return 1;
+  }
+
   /** The time between the first commit and the measurement, given the workload's default. */
   default Duration warmUp(Duration scheduled) {
     return scheduled;

@@ -36,8 +36,10 @@ import org.apache.kafka.common.Uuid;
  * sidecar. The stage uses the {@code sidecar.py} that {@code hamstring new} writes.
  *
  * @param checkout the source checkout from which {@code sidecar.py} is taken
+ * @param table null unless the stage enriches orders with their merchants
  */
-public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm jvm)
+public record PythonSidecar(
+    String name, Stage stage, Path checkout, WorkerJvm jvm, WorkerTable table)
     implements Candidate {
 
   public static final String NAME = "python";
@@ -57,7 +59,13 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
   public enum Stage {
     TRANSFORM,
     COUNT,
-    ENRICH
+    ENRICH,
+    TABLE,
+    DICT
+  }
+
+  public PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm jvm) {
+    this(name, stage, checkout, jvm, null);
   }
 
   /** A candidate that uses this build's worker. */
@@ -73,6 +81,12 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
   @Override
   public boolean runsInThisJvm() {
     return false;
+  }
+
+  /** The sidecar has cached a table once it has looked up each row. */
+  @Override
+  public int warmUpRecords() {
+    return table == null ? 1 : table.merchants().rows();
   }
 
   @Override
@@ -168,6 +182,9 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
         new ProcessBuilder(PYTHON, script(folder, checkout).toString(), stage.name())
             .redirectError(Redirect.INHERIT);
     command.environment().put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, String.valueOf(port));
+    if (table != null) {
+      command.environment().put(WorkerTable.ROWS, table.rows());
+    }
     return ChildProcess.start(command);
   }
 
@@ -194,6 +211,9 @@ public record PythonSidecar(String name, Stage stage, Path checkout, WorkerJvm j
             task.inputTopic(),
             Map.of("sidecar", Map.of("port", port, "state", isStateful)),
             List.of(new Output(task.outputTopic(), StageType.CUSTOM)));
+    if (stage == Stage.TABLE) {
+      return table.startWorker(jvm, task, settings);
+    }
     return WorkerProcess.start(
         jvm,
         task.folder().resolve("worker"),

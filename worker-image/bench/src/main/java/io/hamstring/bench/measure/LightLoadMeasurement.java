@@ -37,7 +37,7 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
    *
    * @param medianMillis from when an order is due until a {@code read_committed} consumer has its
    *     output
-   * @param cores the CPU time of the candidate's threads per second
+   * @param cores the CPU time of the candidate's threads per second; NaN in another process
    */
   public record LightLoad(String candidate, double medianMillis, double cores) {}
 
@@ -60,8 +60,10 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
             CompletableFuture.supplyAsync(
                 () -> write(writer, topic, records, began, ownThreads),
                 task -> new Thread(task, "light-load").start());
+        double millis = medianLatency(reader, records, began);
+        double used = cores.join();
         result =
-            new LightLoad(candidate.name(), medianLatency(reader, records, began), cores.join());
+            new LightLoad(candidate.name(), millis, candidate.runsInThisJvm() ? used : Double.NaN);
       }
     }
     run.finish(check);

@@ -76,6 +76,10 @@ public final class ThroughputMeasurement implements AutoCloseable {
       CandidateRun.awaitThat("it commits", () -> run.committedRecords() > 0);
       double startSeconds = (System.nanoTime() - startedAt) / 1e9;
       CandidateRun.awaitThat("all its threads have partitions", running::isBalanced);
+      while (run.committedRecords() < candidate.warmUpRecords()) {
+        long before = run.committedRecords();
+        CandidateRun.awaitThat("it commits again", () -> run.committedRecords() > before);
+      }
       result =
           countsOutputs
               ? measureOutputs(run, startSeconds, window)

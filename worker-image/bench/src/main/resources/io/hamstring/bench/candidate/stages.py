@@ -4,12 +4,15 @@ With the further arguments FILE and SECONDS, it processes the requests in the li
 instead of serving, and prints the records per second.
 """
 import json
+import os
 import sys
 import time
 
-from sidecar import Output, Record, Stage, answer, serve
+from sidecar import Output, Record, Stage, answer, serve, tables
 
 XOR: bytes = bytes(byte ^ 0x5A for byte in range(256))
+ROWS: int = int(os.environ.get("BENCH_ROWS", "0"))
+CATEGORIES: dict[str, str] = {f"merchant-{row}": f"retail/category-{row}" for row in range(ROWS)}
 
 
 def transform(record: Record, output: Output) -> None:
@@ -27,6 +30,20 @@ def enrich(record: Record, output: Output) -> None:
     output.send(record.key, record.value)
 
 
+def merchant_of(order: Record) -> str:
+    return f"merchant-{order.value['id'] * 1_000_000_007 % ROWS}"  # as in Merchants.java
+
+
+def from_table(record: Record, output: Output) -> None:
+    record.value["category"] = tables["table"].get_text(merchant_of(record))
+    output.send(record.key, record.value)
+
+
+def from_dict(record: Record, output: Output) -> None:
+    record.value["category"] = CATEGORIES.get(merchant_of(record))
+    output.send(record.key, record.value)
+
+
 def records_per_second(stage: Stage, bodies: list[bytes], seconds: float) -> float:
     records = 0
     began = time.perf_counter()
@@ -38,7 +55,7 @@ def records_per_second(stage: Stage, bodies: list[bytes], seconds: float) -> flo
     return records / (time.perf_counter() - began)
 
 
-chosen = {"TRANSFORM": transform, "COUNT": count, "ENRICH": enrich}[sys.argv[1]]
+chosen = {"TRANSFORM": transform, "COUNT": count, "ENRICH": enrich, "TABLE": from_table, "DICT": from_dict}[sys.argv[1]]
 if len(sys.argv) > 2:
     with open(sys.argv[2], "rb") as requests:
         print(records_per_second(chosen, requests.read().splitlines(), float(sys.argv[3])))
