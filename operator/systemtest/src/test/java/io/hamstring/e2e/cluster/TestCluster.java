@@ -31,6 +31,7 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
       List.of(
           CountingStage.class,
           FaultyStage.class,
+          LatestRowStage.class,
           RowCheckStage.class,
           SequenceStage.class,
           TroubledStage.class,
