@@ -42,7 +42,7 @@ public record SleepRule(
   private static final Duration MAX_WAKE_TIME = Duration.ofMinutes(1);
 
   private static final String NEEDS_WORKER =
-      "a problem, a rollout, a replay or a drain requires a worker";
+      "a problem, a rollout, a replay, a drain or the reader of a lookup table requires a worker";
 
   /**
    * Returns the next decision. If the stage is then neither asleep nor waking, the caller goes on

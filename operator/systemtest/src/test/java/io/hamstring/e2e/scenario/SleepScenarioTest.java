@@ -32,6 +32,8 @@ class SleepScenarioTest {
 
   private static final Duration LONGER_THAN_THE_WAIT_FOR_LAG = Duration.ofSeconds(6);
 
+  private static final Duration LONGER_THAN_THE_IDLE_TIME = Duration.ofSeconds(25);
+
   private ScenarioPipeline pipeline;
 
   @Test
@@ -133,6 +135,45 @@ class SleepScenarioTest {
           .isNotEmpty()
           .doesNotContain("RolloutFailed");
     }
+  }
+
+  @Test
+  void feedersSleepOnlyWhileTheReaderOfTheirTableHasNoWorkers(@TempDir Path folder)
+      throws Exception {
+    try (var scenario = ScenarioCluster.start(folder, new TimeScale(20))) {
+      pipeline = scenario.pipeline("fed");
+      pipeline.create(fedStages(false));
+      EVENTUALLY.untilAsserted(this::assertAllAreAwake);
+      await()
+          .during(LONGER_THAN_THE_IDLE_TIME)
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(this::assertAllAreAwake);
+
+      pipeline.edit(fedStages(true));
+      EVENTUALLY.untilAsserted(() -> assertThat(pipeline.podNames()).isEmpty());
+
+      pipeline.edit(fedStages(false));
+      EVENTUALLY.untilAsserted(this::assertAllAreAwake);
+    }
+  }
+
+  private static String fedStages(boolean isReaderSuspended) {
+    var custom =
+        "type: custom, processor: {className: %s}".formatted(CountingStage.class.getName());
+    return """
+        stages:
+          - {name: parse, %1$s, %2$s, inputs: {topics: [changes]}}
+          - {name: feed, %1$s, %2$s, inputs: {stages: [parse]}, outputs: {topics: [rows]}}
+          - {name: work, %1$s, replicas: 1, suspend: %3$s, inputs: {topics: [fed-in]},
+             outputs: {topics: [fed-out]}, lookupTables: [{name: rows}]}
+        """
+        .formatted(custom, "autoscaling: {minReplicas: 0, maxReplicas: 1}", isReaderSuspended);
+  }
+
+  private void assertAllAreAwake() {
+    var status = pipeline.pipeline().getStatus();
+    assertThat(status).isNotNull();
+    assertThat(status.stages).extracting(stage -> stage.readyReplicas).containsExactly(1, 1, 1);
   }
 
   /** One partition then ends with markers and an aborted record, and the other one is empty. */
