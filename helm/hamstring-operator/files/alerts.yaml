@@ -59,3 +59,9 @@ causes:
   InputWithoutOutput: {explains: [PartitionStalled, FallingBehind]}
   PartitionStalled: {singlePartitions: true, explains: [FallingBehind]}
   AbortsWhileLagGrows: {explains: [FallingBehind]}
+
+# While a stage has `LookupTableFeederBehind`, a root-cause alert of a stage that it waits for suppresses the waiting stage's
+# alerts under `explains` in the same way. In a feeder, the alerts under `otherCauses` are root causes too, with any reason.
+feeders:
+  otherCauses: [BlockedByTransaction, FallingBehind]
+  explains: [StateDegraded, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]

@@ -14,6 +14,12 @@ hamstring_pipeline_problem{condition="{{ .condition }}"{{ with .reasons }},reaso
 ({{ $stages }} and on (namespace, pipeline) {{ include "hamstring.alerts.firing" .name }}) or 0 * {{ $stages }}
 {{- end }}
 
+{{/* The stages that wait for a feeder with one of these causes, with the value of that cause. */}}
+{{- define "hamstring.alerts.feederCause" -}}
+{{- $feeders := printf "label_replace(hamstring:stage_cause{cause=~%q}, \"feeder\", \"$1\", \"stage\", \"(.*)\")" (join "|" .) -}}
+max by (namespace, pipeline, stage) (hamstring_stage_lookup_table_feeder_behind * on (namespace, pipeline, feeder) group_left () max by (namespace, pipeline, feeder) ({{ $feeders }}))
+{{- end }}
+
 {{/*
 The stages in which one of .causes explains the problem of .row. A cause that does not fire yet delays only a problem of the
 last minute, so that a cause that comes and goes hides nothing.

@@ -8,7 +8,22 @@
 {{- $_ := set $row "name" (printf "Hamstring%s" (default .condition .alert)) }}
 {{- $cause := get $file.causes (default .condition .alert) }}
 {{- if and $cause (not (has .name $values.disabled)) }}
-{{- $causes = append $causes (merge (dict) $cause $row) }}
+{{- $causes = append $causes (merge (dict "label" .name "expr" (include "hamstring.alerts.cause" (merge (dict) $cause $row))) $cause $row) }}
+{{- end }}
+{{- if and (has (default .condition .alert) $file.feeders.otherCauses) (not (has .name $values.disabled)) }}
+{{- $causes = append $causes (dict "label" (printf "%sAnyReason" .name) "expr" (include "hamstring.alerts.cause" $row) "severity" .severity "explains" list) }}
+{{- end }}
+{{- end }}
+{{- $ownCauses := $causes }}
+{{- range $severity := list "critical" "warning" }}
+{{- $labels := list }}
+{{- range $ownCauses }}
+{{- if eq .severity $severity }}
+{{- $labels = append $labels .label }}
+{{- end }}
+{{- end }}
+{{- if $labels }}
+{{- $causes = append $causes (dict "label" (printf "Feeder%s" (title $severity)) "expr" (include "hamstring.alerts.feederCause" $labels) "severity" $severity "explains" $file.feeders.explains) }}
 {{- end }}
 {{- end }}
 {{- $alerts := list }}
@@ -18,9 +33,9 @@
 {{- range $causes }}
 {{- if and (has (default $row.condition $row.alert) .explains) (has .severity (list "critical" $row.severity)) }}
 {{- if and .singlePartitions $row.standstill }}
-{{- $standstillBy = append $standstillBy .name }}
+{{- $standstillBy = append $standstillBy .label }}
 {{- else }}
-{{- $explainedBy = append $explainedBy .name }}
+{{- $explainedBy = append $explainedBy .label }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -101,8 +116,8 @@ spec:
       rules:
         {{- range $group.causes }}
         - record: hamstring:stage_cause
-          expr: {{ include "hamstring.alerts.cause" . | quote }}
-          labels: {cause: {{ .name }}}
+          expr: {{ .expr | quote }}
+          labels: {cause: {{ .label }}}
         {{- end }}
         {{- range $group.rules }}
         {{- if not (has .name $values.disabled) }}

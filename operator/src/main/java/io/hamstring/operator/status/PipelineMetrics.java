@@ -162,6 +162,7 @@ public final class PipelineMetrics implements MultiCollector {
       var pipeline = Labels.of("namespace", key.namespace(), "pipeline", key.name());
       add(statusWrites, pipeline, failing.contains(key) ? 1 : 0);
       addProblems(problems, pipeline, entry.getValue().conditions());
+      tables.addFeeders(pipeline, entry.getValue());
       for (var condition : entry.getValue().conditions().conditions().entrySet()) {
         var labels = pipeline.add("condition", condition.getKey());
         var current = condition.getValue().observed().status();
@@ -204,6 +205,7 @@ public final class PipelineMetrics implements MultiCollector {
         tables.rows.build(),
         tables.bytes.build(),
         tables.keylessRecords.build(),
+        tables.feedersBehind.build(),
         statusWrites.build(),
         leading.build(),
         unjudged(known.orElse(Coverage.NONE), all),

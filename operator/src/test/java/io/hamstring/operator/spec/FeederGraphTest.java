@@ -10,6 +10,8 @@ class FeederGraphTest {
 
   private static final String FEED = stage("feed", "changes", "merchants", "");
   private static final String ENRICH = stage("enrich", "payments", "out", "{name: merchants}");
+  private static final List<Feeder> LISTED =
+      List.of(new Feeder("feed", "g-feed", List.of("changes"), "merchants"));
 
   private static String stage(String name, String input, String output, String tables) {
     return ("{name: %s, type: custom, processor: {className: a.B}, group: g-%1$s,"
@@ -84,6 +86,47 @@ class FeederGraphTest {
 
     assertThat(graph.readersOf("regions")).extracting(PipelineStage::name).containsExactly("feed");
     assertThat(graph.inputsOfFeeders()).containsExactly("atlas", "changes");
+  }
+
+  /** The groups that the workers of the first stage wait for after an edit. */
+  private static List<String> awaitedAfterEdit(boolean mayRunOlderVersion, String... stages) {
+    var graph = graph(stages);
+    return graph.feedersForWorkersOf(graph.stages().get(0), LISTED, mayRunOlderVersion).stream()
+        .map(Feeder::group)
+        .toList();
+  }
+
+  @Test
+  void olderVersionsWaitForTheFeederOfARemovedTable() {
+    var withoutTable = stage("enrich", "payments", "out", "");
+
+    assertThat(awaitedAfterEdit(true, withoutTable, FEED)).containsExactly("g-feed");
+    assertThat(awaitedAfterEdit(true, withoutTable)).containsExactly("g-feed");
+    assertThat(awaitedAfterEdit(true, withoutTable, FEED.replace("g-feed", "g-new")))
+        .containsExactly("g-new");
+    assertThat(awaitedAfterEdit(true, withoutTable, FEED.replace("changes", "out"))).isEmpty();
+    assertThat(awaitedAfterEdit(false, withoutTable, FEED)).isEmpty();
+  }
+
+  @Test
+  void allVersionsFollowTheSpecForATableThatStays() {
+    var optOut = ENRICH.replace("merchants}", "merchants, waitForFeeder: false}");
+
+    assertThat(awaitedAfterEdit(true, ENRICH, FEED)).containsExactly("g-feed");
+    assertThat(awaitedAfterEdit(true, ENRICH)).isEmpty();
+    assertThat(awaitedAfterEdit(true, optOut, FEED)).isEmpty();
+  }
+
+  @Test
+  void aDrainingStageWaitsOnlyForRemainingFeedersAndKeepsItsOptOut() {
+    var stages = graph(ENRICH, FEED).stages();
+    var draining = PipelineStage.removed(stages.get(0).settings());
+    var withFeeder = new FeederGraph(List.of(draining, stages.get(1)));
+
+    assertThat(withFeeder.feedersForWorkersOf(draining, LISTED, false)).isEqualTo(LISTED);
+    assertThat(withFeeder.feedersForWorkersOf(draining, List.of(), false)).isEmpty();
+    assertThat(new FeederGraph(List.of(draining)).feedersForWorkersOf(draining, LISTED, true))
+        .isEmpty();
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.hamstring.operator.condition.PipelineConditions;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.ReportedCondition;
 import io.hamstring.operator.resources.ApplyResult;
+import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.symptom.ObservedCondition;
@@ -144,6 +145,34 @@ class PipelineMetricsTest {
             series.formatted("IdentityConflict", "UsedByAnotherPipeline", ""));
   }
 
+  @Test
+  void aWaitingReaderNamesItsFeedersAndThoseOfAFeederThatWaitsToo() {
+    var stage =
+        "{name: %s, type: custom, processor: {className: a.B}, inputs: {topics: [%1$s-in]}, outputs: {topics: [%1$s]}, lookupTables: [%s]}";
+    var stages =
+        List.of(
+            stage.formatted("a", "{name: b}"),
+            stage.formatted("b", "{name: c}"),
+            stage.formatted("c", "{name: d}"),
+            stage.formatted("d", ""));
+    var resolved = TestSpecs.resolve("kafka: {bootstrapServers: 'kafka:9092'}\nstages: " + stages);
+    var waiting = Map.of(SymptomType.STATE_DEGRADED, active("LookupTableFeederBehind"));
+    var loading = Map.of(SymptomType.STATE_DEGRADED, active("LookupTableLoading"));
+    var conditions =
+        PipelineConditions.restored(
+            Map.of(), 1, List.of(), Map.of("a", waiting, "b", waiting, "c", loading));
+    states.put(
+        DNS,
+        new PipelineState(
+            outcome(resolved), List.of(), Map.of(), ScalingPlan.NONE, conditions, null));
+
+    var name = "hamstring_stage_lookup_table_feeder_behind";
+    var series = name + "{feeder=\"%s\",namespace=\"security\",pipeline=\"dns\",stage=\"%s\"} 1.0";
+    assertThat(registry.scrape().lines().filter(line -> line.startsWith(name)))
+        .containsExactlyInAnyOrder(
+            series.formatted("b", "a"), series.formatted("c", "a"), series.formatted("c", "b"));
+  }
+
   private static ReportedCondition active(String reason) {
     return new ReportedCondition(ObservedCondition.alert(reason, 1, ""), Instant.EPOCH);
   }
@@ -171,10 +200,12 @@ class PipelineMetricsTest {
   }
 
   private static PipelineState.ReconcileOutcome outcome() {
-    var resource = TestSpecs.sample("minimal-pipeline");
-    var resolved = SpecResolver.resolve(resource);
+    return outcome(SpecResolver.resolve(TestSpecs.sample("minimal-pipeline")));
+  }
+
+  private static PipelineState.ReconcileOutcome outcome(SpecResolution resolved) {
     return new PipelineState.ReconcileOutcome(
-        resource,
+        TestSpecs.sample("minimal-pipeline"),
         resolved,
         resolved.pipeline().orElseThrow(),
         null,

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.settings.Feeder;
 import io.hamstring.operator.desired.DesiredResources;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.WorkerImage;
@@ -65,6 +66,7 @@ public record PipelineApplier(
               ? objectsOf(owner, deployment, stages)
               : List.of(object));
     }
+    stages.forEach(planned -> configMapWhileDraining(planned, stages).ifPresent(objects::add));
     var kept = namesToKeep(stages);
     return resourceApplier.apply(
         owner,
@@ -122,10 +124,9 @@ public record PipelineApplier(
       if (planned.stage().objectName().equals(desired.getMetadata().getName())) {
         var stage = ManagedPipelines.keyOf(owner).stage(planned.stage().name());
         var token = reportTokens.of(stage, owner.getMetadata().getUid());
-        var graph = new FeederGraph(stages.stream().map(PlannedStage::stage).toList());
         var stored =
             RolloutConfigMap.of(
-                planned.plan(), planned.fallback(), token, graph.feedersOf(planned.stage()));
+                planned.plan(), planned.fallback(), token, feedersOf(planned, stages));
         objects.add(configMap(desired, planned, stored));
         if (planned.template().isPresent()) {
           objects.add(deployment(desired, planned, stored.fallbackHash()));
@@ -135,12 +136,42 @@ public record PipelineApplier(
     return objects;
   }
 
+  private static List<Feeder> feedersOf(PlannedStage planned, List<PlannedStage> stages) {
+    return new FeederGraph(stages.stream().map(PlannedStage::stage).toList())
+        .feedersForWorkersOf(
+            planned.stage(),
+            new RolloutConfigMap(planned.rolloutEntries()).feeders(),
+            planned.mayRunOlderVersion());
+  }
+
+  /**
+   * The rollout ConfigMap of a draining stage, if its feeders have changed. Otherwise, the stage
+   * could wait forever for a feeder that was removed too.
+   */
+  private static Optional<ConfigMap> configMapWhileDraining(
+      PlannedStage planned, List<PlannedStage> stages) {
+    if (!planned.stage().isDraining()) {
+      return Optional.empty();
+    }
+    var stored = new RolloutConfigMap(planned.rolloutEntries());
+    var feeders = feedersOf(planned, stages);
+    return planned
+        .live()
+        .filter(live -> !feeders.equals(stored.feeders()))
+        .map(live -> configMap(live.object(), planned, stored.with(feeders)));
+  }
+
   private static ConfigMap configMap(
-      Deployment desired, PlannedStage planned, RolloutConfigMap stored) {
+      Deployment deployment, PlannedStage planned, RolloutConfigMap stored) {
+    var metadata = deployment.getMetadata();
     var configMap =
         new ConfigMapBuilder()
-            .withNewMetadataLike(desired.getMetadata())
+            .withNewMetadata()
+            .withNamespace(metadata.getNamespace())
             .withName(planned.stage().rolloutStateName())
+            .withLabels(metadata.getLabels())
+            .withAnnotations(metadata.getAnnotations())
+            .withOwnerReferences(metadata.getOwnerReferences())
             .endMetadata()
             .withData(stored.entries())
             .build();

@@ -387,6 +387,7 @@ public final class PipelinePlanner {
             .predecessor()
             .filter(name -> name.equals(history.predecessor()))
             .flatMap(name -> reader.deploymentOf(inputs.pipeline(), name)),
+        reader.configMapOf(inputs.pipeline(), inputs.stage().name()).entries(),
         reader
             .historyOf(inputs.pipeline(), inputs.stage().name(), clock.instant())
             .flatMap(plan::warningAfter));

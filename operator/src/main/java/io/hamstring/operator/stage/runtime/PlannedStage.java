@@ -4,7 +4,10 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.operator.resources.StageDeployment;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.stage.StagePlan;
+import io.hamstring.operator.telemetry.WorkerPod;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The plan of a stage with the objects that it refers to.
@@ -13,6 +16,7 @@ import java.util.Optional;
  *     one
  * @param fallback the pod template of the proven version, if it must be stored
  * @param live the Deployment on which the plan is based
+ * @param rolloutEntries the entries of the rollout ConfigMap on which the plan is based
  * @param outputWarning a missing-output warning to emit once, before the plan is written
  */
 public record PlannedStage(
@@ -22,4 +26,16 @@ public record PlannedStage(
     Optional<PodTemplateSpec> fallback,
     Optional<StageDeployment> live,
     Optional<StageDeployment> predecessor,
-    Optional<String> outputWarning) {}
+    Map<String, String> rolloutEntries,
+    Optional<String> outputWarning) {
+
+  /** Whether workers of an older version than the spec's are running, or can return. */
+  boolean mayRunOlderVersion() {
+    var versions =
+        Stream.concat(
+            live.map(StageDeployment::version).stream(),
+            live.stream().flatMap(own -> own.pods().stream()).map(WorkerPod::template));
+    return plan.history().trial() != null
+        || versions.anyMatch(version -> !version.equals(plan.version()));
+  }
+}

@@ -57,7 +57,6 @@ record RolloutConfigMap(Map<String, String> entries) {
       List<Feeder> feeders) {
     var entries = new TreeMap<>(plan.forWorkers().entries());
     entries.put(WorkerPodConstants.REPORT_TOKEN, reportToken);
-    entries.put(Feeder.ENTRY, Feeder.format(feeders));
     var history = plan.history();
     if (!history.equals(RolloutHistory.proven(history.proven()))) {
       entries.put(HISTORY, HistoryJson.write(history));
@@ -65,7 +64,7 @@ record RolloutConfigMap(Map<String, String> entries) {
     Optional.ofNullable(history.predecessor())
         .ifPresent(name -> entries.put(WorkerPodCache.PREDECESSOR, name));
     fallback.ifPresent(template -> entries.put(FALLBACK, PodTemplates.toJson(template)));
-    return new RolloutConfigMap(entries);
+    return new RolloutConfigMap(entries).with(feeders);
   }
 
   /**
@@ -80,6 +79,17 @@ record RolloutConfigMap(Map<String, String> entries) {
         : written()
             .filter(history -> state.proven().equals(history.proven()))
             .or(() -> Optional.of(derived(state, liveVersion, now)));
+  }
+
+  /** The feeders that the workers have been given; none if the entry is missing or malformed. */
+  List<Feeder> feeders() {
+    return Feeder.parse(entries.getOrDefault(Feeder.ENTRY, "")).orElse(List.of());
+  }
+
+  RolloutConfigMap with(List<Feeder> feeders) {
+    var changed = new TreeMap<>(entries);
+    changed.put(Feeder.ENTRY, Feeder.format(feeders));
+    return new RolloutConfigMap(changed);
   }
 
   /** Whether a worker of the stage may ever have been ready. */

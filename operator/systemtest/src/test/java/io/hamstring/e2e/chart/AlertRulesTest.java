@@ -108,6 +108,68 @@ class AlertRulesTest {
     expect(Map.of("KafkaUnreachable", "..######........"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    BLOCKED + ", PartitionBlocked",
+    "BlockedByTransaction/TransactionOpen, BlockedByTransaction",
+    "ProcessorUnavailable/StageCannotRun, ProcessorUnavailable"
+  })
+  void onlyTheProblemOfAFeederAlerts(String cause, String alert) throws Exception {
+    problem("feed", cause, "##########......");
+    waitForFeeder();
+
+    expect(Map.of(alert, "..########......"));
+  }
+
+  @Test
+  void aSlowFeederHidesTheWarningsOfItsReader() throws Exception {
+    problem("feed", "FallingBehind/TooFewWorkers", "##########......");
+    waitForFeeder();
+    problem("a", SILENCE, ".".repeat(STEPS));
+
+    expect(Map.of("FallingBehind", "..########......"));
+  }
+
+  /** The feeder is suspended, for example. */
+  @ParameterizedTest
+  @CsvSource({
+    "other, " + BLOCKED + ", PartitionBlocked",
+    "feed, RetentionRisk/InputExpiresSoon, RetentionRisk"
+  })
+  void aReaderAlertsUnlessAnAlertOfItsFeederExplainsTheWait(
+      String stage, String cause, String alert) throws Exception {
+    problem(stage, cause, "##########......");
+    waitForFeeder();
+
+    expect(
+        Map.of(
+            alert,
+            "..########......",
+            "InputWithoutOutput",
+            "...########.....",
+            "StateDegraded",
+            "....#######....."));
+  }
+
+  @Test
+  void aFeederHidesNothingInAReaderThatIsNotWaitingForIt() throws Exception {
+    problem("feed", BLOCKED, "######..........");
+    problem("a", SILENCE, "######..........");
+
+    expect(
+        Map.of("PartitionBlocked", "..####..........", "InputWithoutOutput", "..####.........."));
+  }
+
+  /** The problems of stage {@code a} while it waits for the {@code feed} stage. */
+  private void waitForFeeder() {
+    problem("a", SILENCE, ".##########.....");
+    problem("a", "StateDegraded/LookupTableFeederBehind", "..#########.....");
+    problem("a", "FallingBehind/NothingProcessed", ".....######.....");
+    series.put(
+        "hamstring_stage_lookup_table_feeder_behind{" + PIPELINE + ",stage='a',feeder='feed'}",
+        "  #########     ");
+  }
+
   @Test
   void nearlyFullStateOutlastsARestartAndYieldsToFullState() throws Exception {
     var nearlyFull = "hamstring_stage_state_nearly_full{" + PIPELINE + ",stage='a'}";
@@ -171,6 +233,7 @@ class AlertRulesTest {
             .toList();
 
     assertThat(file.path("causes").properties()).extracting(Map.Entry::getKey).isSubsetOf(names);
+    assertThat(file.at("/feeders/otherCauses")).extracting(JsonNode::asText).isSubsetOf(names);
     assertThat(
             file.findValues("explains").stream()
                 .flatMap(JsonNode::valueStream)
