@@ -203,8 +203,7 @@ record OffsetPlanner(
    * Plans the move past the record at {@code position}, or past its whole batch if that is
    * unreadable. It must be the stage's next record in an input topic or in the dead-letter topic.
    * The committed offset can be lower than the record's offset, because transaction markers may lie
-   * in between. For a record of a look-back, the move ends at or before the committed offset, and
-   * only shortens the look-back.
+   * in between. A move that ends at or before the committed offset only shortens the look-back.
    */
   private Replay.Move skip(ReplayRequest.Position position, WaitingPartitions waiting) {
     var partition = WaitingPartitions.partitionOf(position);
@@ -213,7 +212,7 @@ record OffsetPlanner(
     boolean isNext =
         from == position.offset()
             || (from < position.offset()
-                ? waiting.isBlockedAt(position)
+                ? waiting.isNextRecordAt(position)
                 : waiting.isLookBackBlockedAt(position));
     if (!isNext || position.offset() >= log.end()) {
       throw ReplayException.permanent(

@@ -43,15 +43,22 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
               if (isDecided && !isCommitted) {
                 forDecision.put(Partition.of(partition), partition.waiting().offset());
               }
-              if (cause != WaitCause.STATE_MISMATCH) {
-                (isCommitted ? inLookBack : atRecord)
-                    .put(Partition.of(partition), partition.waiting().offset());
+              if (cause != WaitCause.STATE_MISMATCH && !isCommitted) {
+                atRecord.put(Partition.of(partition), partition.waiting().offset());
+              }
+              if (isCommitted && blocksLookBack(cause)) {
+                inLookBack.put(Partition.of(partition), partition.waiting().offset());
               }
               if (partition.waiting().endOffset() != null) {
                 batchEnds.put(Partition.of(partition), partition.waiting().endOffset());
               }
             });
     return new WaitingPartitions(atRecord, forDecision, batchEnds, inLookBack);
+  }
+
+  /** A look-back omits an ordinary poison record, whose wait has no cause. */
+  private static boolean blocksLookBack(WaitCause cause) {
+    return cause != null && cause.nearestReason() == WorkerReport.WaitReason.POISON_RECORD;
   }
 
   boolean hasCommitted(Partition partition, long offset) {

@@ -38,7 +38,7 @@ record WaitingPartitions(
     if (request.action() == ReplayRequest.Action.SKIP) {
       for (var move : replay.moves()) {
         batchEnds.put(move.partition(), move.to());
-        if (move.to() <= move.from()) {
+        if (atRecord.getOrDefault(move.partition(), move.from()) < move.from()) {
           inLookBack.put(move.partition(), atRecord.remove(move.partition()));
         }
       }
@@ -48,7 +48,12 @@ record WaitingPartitions(
     return new WaitingPartitions(atRecord, unmoved, batchEnds, inLookBack);
   }
 
+  /** Whether the record blocks its partition, as the next record or in a look-back. */
   boolean isBlockedAt(ReplayRequest.Position position) {
+    return isNextRecordAt(position) || isLookBackBlockedAt(position);
+  }
+
+  boolean isNextRecordAt(ReplayRequest.Position position) {
     return atRecord.getOrDefault(partitionOf(position), -1L) == position.offset();
   }
 
@@ -59,7 +64,7 @@ record WaitingPartitions(
   /** The offset at which the stage continues if it skips the record at {@code position}. */
   long offsetAfter(ReplayRequest.Position position) {
     long next = position.offset() + 1;
-    return isBlockedAt(position) || isLookBackBlockedAt(position)
+    return isBlockedAt(position)
         ? Math.max(next, batchEnds.getOrDefault(partitionOf(position), next))
         : next;
   }

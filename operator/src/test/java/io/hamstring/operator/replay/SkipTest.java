@@ -7,9 +7,11 @@ import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests skips of something other than a single input record. */
 class SkipTest extends ReplayScenario {
@@ -54,6 +56,43 @@ class SkipTest extends ReplayScenario {
         .isEqualTo(
             new StageGroup.Offset(
                 5, "topic=id from=%d state=1:5:ab request=r".formatted(lookBackFrom)));
+  }
+
+  @Test
+  void aSkipDuringALookBackPassesABatchThatEndsAfterTheOffset() {
+    group.logs.put("in", new StageGroup.Log("id", 0, 100));
+    group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id"));
+    var wait = PartitionWait.of(WaitCause.OVERSIZED_BATCH, 2, "too large", now).upTo(9);
+    reports = List.of(Report.of("w", 1).blocked(0, wait).report());
+    var request = "id: r, action: skip, offsets: [{topic: in, partition: 0, offset: 2}]";
+
+    request(request);
+    step();
+    reports = List.of();
+    run(request);
+
+    assertThat(offsetWithoutHistory(FIRST))
+        .as(last().message())
+        .isEqualTo(new StageGroup.Offset(9, "topic=id from=9 request=r"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRetryDuringALookBackIsNoRewind(boolean isRollingOut) {
+    group.logs.put("in", new StageGroup.Log("id", 0, 100));
+    group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id state=1:5:ab"));
+    var wait = PartitionWait.of(WaitCause.UNDECIDED, 2, "timeout", now);
+    reports = List.of(Report.of("w", 1).blocked(0, wait).report());
+    unfinishedRollout = Optional.of("a worker is not ready").filter(reason -> isRollingOut);
+    var request = "id: r, action: fromOffsets, offsets: [{topic: in, partition: 0, offset: 2}]";
+
+    request(request);
+    step();
+    reports = List.of();
+    run(request);
+
+    assertThat(offsetWithoutHistory(FIRST))
+        .isEqualTo(new StageGroup.Offset(5, "topic=id state=1:5:ab request=r"));
   }
 
   @Test
