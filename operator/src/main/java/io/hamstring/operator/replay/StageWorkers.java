@@ -5,6 +5,7 @@ import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.spec.ReplayRequest.Action;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
               if (cause != WaitCause.STATE_MISMATCH && !isCommitted) {
                 atRecord.put(Partition.of(partition), partition.waiting().offset());
               }
-              if (isCommitted && blocksLookBack(cause)) {
+              if (isCommitted && partition.waiting().reason() == WaitReason.POISON_RECORD) {
                 inLookBack.put(Partition.of(partition), partition.waiting().offset());
               }
               if (partition.waiting().endOffset() != null) {
@@ -54,11 +55,6 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
               }
             });
     return new WaitingPartitions(atRecord, forDecision, batchEnds, inLookBack);
-  }
-
-  /** A look-back omits an ordinary poison record, whose wait has no cause. */
-  private static boolean blocksLookBack(WaitCause cause) {
-    return cause != null && cause.nearestReason() == WorkerReport.WaitReason.POISON_RECORD;
   }
 
   boolean hasCommitted(Partition partition, long offset) {

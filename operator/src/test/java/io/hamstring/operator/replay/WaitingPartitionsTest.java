@@ -136,9 +136,9 @@ class WaitingPartitionsTest extends ReplayScenario {
   }
 
   @Test
-  void waitThatNamesAnEarlierOffsetDoesNotTurnARewindIntoARetry() {
+  void waitForTheStateAtAnEarlierOffsetDoesNotTurnARewindIntoARetry() {
     unfinishedRollout = Optional.empty();
-    blockAt(30);
+    reports = List.of(reportOf(FIRST, 50, PartitionWait.of(WaitCause.STATE_RESTORE, 30, "", now)));
 
     run(RETRY.replace("51", "30"));
 
