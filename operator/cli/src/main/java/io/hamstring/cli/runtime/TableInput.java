@@ -139,14 +139,19 @@ final class TableInput {
   }
 
   /**
-   * Creates a compacted topic for a lookup table. One partition is enough, because every worker
-   * reads the whole topic.
+   * A table's topic is compacted. If it is also an input, it retains all records instead, so that
+   * neither of its readers misses one.
    */
-  private static void createIfMissing(KafkaConnection kafka, String name)
+  Map<String, String> configsOf(String topic) {
+    return settings.inputTopics().contains(topic)
+        ? Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1")
+        : Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "3600000");
+  }
+
+  /** One partition is enough, because every worker reads the whole topic. */
+  private void createIfMissing(KafkaConnection kafka, String name)
       throws IOException, InterruptedException {
-    var topic =
-        new NewTopic(name, Optional.of(1), Optional.empty())
-            .configs(Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "3600000"));
+    var topic = new NewTopic(name, Optional.of(1), Optional.empty()).configs(configsOf(name));
     try (var admin = Admin.create(kafka.clientSettings(Map.of()))) {
       if (!admin.listTopics().names().get().contains(name)) {
         admin.createTopics(List.of(topic)).all().get();

@@ -124,6 +124,17 @@ class LookupTableRunTest {
     assertThat(run.text()).contains(message).doesNotContain("starting");
   }
 
+  @ParameterizedTest
+  @CsvSource({"payments, compact", "'payments, shop.merchants', delete"})
+  void aTablesTopicIsCompactedUnlessItIsAlsoAnInput(String inputs, String policy)
+      throws IOException {
+    var pipeline = write("pipeline.yaml", PIPELINE.replace("[payments]", "[" + inputs + "]"));
+
+    var tables = new TableInput(List.of(), PipelineFile.read(pipeline));
+
+    assertThat(tables.configsOf("shop.merchants")).containsEntry("cleanup.policy", policy);
+  }
+
   /** The feeder is slower than the reader, and both start on a backlog. */
   @Test
   @Tag("slow")
