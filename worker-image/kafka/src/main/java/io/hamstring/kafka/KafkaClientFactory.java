@@ -65,6 +65,7 @@ public class KafkaClientFactory implements ClientFactory {
   private final WriteProblems writeProblems;
   private final CurrentLogEndReader currentLogEnds =
       new CurrentLogEndReader(() -> clientProperties.admin());
+  private final TableAdmin tableAdmin = new TableAdmin(() -> clientProperties);
 
   /** Those of the latest consumer, or null. */
   private volatile InputTopicIds inputTopicIds;
@@ -290,15 +291,14 @@ public class KafkaClientFactory implements ClientFactory {
 
   /** A client for the stages that feed the lookup tables. Does not connect to Kafka. */
   public FeederClient feederClient() {
-    return new KafkaFeederClient(() -> clientProperties, authorizationHints().user());
+    return new KafkaFeederClient(tableAdmin, authorizationHints().user());
   }
 
   /** The stage's lookup tables, given their stores. Does not connect to Kafka. */
   public List<TableSource> tableSources(TableStores stores) {
     return stores.sources(
-        topic ->
-            new KafkaTableClient(
-                topic, () -> clientProperties, currentLogEnds, authorizationHints().user()));
+        new KafkaTableClient(
+            tableAdmin, () -> clientProperties, currentLogEnds, authorizationHints().user()));
   }
 
   @Override

@@ -229,6 +229,13 @@ final class KafkaErrorClassifier {
     return causeChain(failure).stream().anyMatch(AuthorizationException.class::isInstance);
   }
 
+  /** The topics that the failure names as not authorized. */
+  static Set<String> unauthorizedTopics(Throwable failure) {
+    return failure instanceof TopicAuthorizationException denied
+        ? denied.unauthorizedTopics()
+        : Set.of();
+  }
+
   /** Whether a topic is missing or may not be described. */
   static boolean isMissingOrForbiddenTopic(Throwable failure) {
     return causeChain(failure).stream()

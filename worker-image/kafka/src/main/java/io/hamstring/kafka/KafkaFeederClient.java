@@ -2,173 +2,111 @@ package io.hamstring.kafka;
 
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.recovery.client.FeederClient;
+import io.hamstring.recovery.client.TableClient.ByTopic;
+import io.hamstring.recovery.client.TableClient.Topic;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.TopicPartition;
 
-/**
- * Reads the offsets of the stages that feed lookup tables. It does not require stable offsets,
- * because a busy feeder has an open transaction almost all the time.
- */
+/** Reads the offsets of the stages that feed lookup tables. */
 final class KafkaFeederClient implements FeederClient {
 
   /** Limits how long a partition that was added to a feeder's input goes unnoticed. */
   private static final Duration METADATA_MAX_AGE = Duration.ofSeconds(1);
 
-  private final Supplier<ClientProperties> properties;
+  private final TableAdmin admin;
   private final String user;
   private final Map<Feeder, Inputs> described = new ConcurrentHashMap<>();
 
-  private final AtomicReference<Admin> client = new AtomicReference<>();
-  private volatile boolean isClosed;
+  /** The most partitions that each input has had, because a stale broker can report too few. */
+  private final Map<String, Topic> topics = new ConcurrentHashMap<>();
 
-  private record Inputs(List<TopicPartition> partitions, long describedAt) {}
+  private record Inputs(Set<Partition> partitions, long describedAt) {}
 
   /**
    * @param user the worker's Kafka user, for messages
    */
-  KafkaFeederClient(Supplier<ClientProperties> properties, String user) {
-    this.properties = properties;
+  KafkaFeederClient(TableAdmin admin, String user) {
+    this.admin = admin;
     this.user = user;
   }
 
   @Override
   public Offsets offsets(Feeder feeder) {
-    Admin admin = null;
-    try {
-      admin = connected();
-      return read(admin, feeder);
-    } catch (RuntimeException failure) {
-      // A new client reloads the credentials, and has no abandoned calls.
-      disconnect(admin);
-      described.remove(feeder);
-      throw KafkaErrorClassifier.isNotAuthorized(failure)
-          ? TableUnavailableException.forbiddenFeeder(feeder, user)
-          : TableUnavailableException.unreachable(
-              "the offsets of stage %s, which feeds the table, cannot be read (%s)"
-                  .formatted(feeder.stage(), failure.getMessage()));
-    } finally {
-      if (isClosed) {
-        disconnect(admin);
-      }
-    }
-  }
-
-  private Offsets read(Admin admin, Feeder feeder) {
-    var partitions = partitionsOf(admin, feeder);
-    if (partitions.isEmpty()) {
-      return new Offsets(Map.of(), Map.of());
-    }
-    var ends = listOffsets(admin, partitions, OffsetSpec.latest());
-    var wanted = new ListConsumerGroupOffsetsSpec().topicPartitions(partitions);
-    var group =
-        KafkaOffsetReader.await(
-            admin
-                .listConsumerGroupOffsets(Map.of(feeder.group(), wanted))
-                .partitionsToOffsetAndMetadata(feeder.group()));
-    var highWatermarks = offsetsIn(ends);
+    var response = admin.groupOffsets(feeder.group(), partitionsOf(feeder));
+    var highWatermarks = new HashMap<Partition, Long>();
     var committed = new HashMap<Partition, Long>();
-    var unstarted = new ArrayList<TopicPartition>();
-    for (var partition : partitions) {
-      var name = KafkaTypeConverter.fromKafka(partition);
-      var offset = group.get(partition);
-      committed.put(name, offset == null ? 0 : offset.offset());
-      if (offset == null && highWatermarks.get(name) > 0) {
-        unstarted.add(partition);
-      }
+    for (var topic : feeder.inputs()) {
+      var offsets = resultOf(response, topic, feeder);
+      highWatermarks.putAll(offsets.highWatermarks());
+      committed.putAll(offsets.committed());
     }
+    var unstarted = new HashSet<Partition>();
+    highWatermarks.forEach(
+        (partition, end) -> {
+          if (committed.putIfAbsent(partition, 0L) == null && end > 0) {
+            unstarted.add(partition);
+          }
+        });
     if (!unstarted.isEmpty()) {
-      committed.putAll(offsetsIn(listOffsets(admin, unstarted, OffsetSpec.earliest())));
+      var starts = admin.startOffsets(unstarted);
+      for (var topic : unstarted.stream().map(Partition::topic).collect(Collectors.toSet())) {
+        committed.putAll(resultOf(starts, topic, feeder));
+      }
     }
     return new Offsets(highWatermarks, committed);
   }
 
-  private List<TopicPartition> partitionsOf(Admin admin, Feeder feeder) {
+  private Set<Partition> partitionsOf(Feeder feeder) {
     long now = System.nanoTime();
     var known = described.get(feeder);
     if (known != null && now - known.describedAt < METADATA_MAX_AGE.toNanos()) {
       return known.partitions;
     }
-    var partitions = new ArrayList<TopicPartition>();
-    boolean isComplete = true;
-    for (var topic : admin.describeTopics(feeder.inputs()).topicNameValues().entrySet()) {
-      try {
-        KafkaOffsetReader.await(topic.getValue())
-            .partitions()
-            .forEach(one -> partitions.add(new TopicPartition(topic.getKey(), one.partition())));
-      } catch (KafkaException failure) {
-        if (KafkaErrorClassifier.isNotAuthorized(failure)
-            || !KafkaErrorClassifier.isMissingOrForbiddenTopic(failure)) {
-          throw failure;
-        }
-        isComplete = false;
+    var response = admin.describe(Set.copyOf(feeder.inputs()));
+    var partitions = new HashSet<Partition>();
+    for (var name : feeder.inputs()) {
+      var topic = topics.merge(name, resultOf(response, name, feeder), KafkaFeederClient::latest);
+      for (int number = 0; number < topic.partitions(); number++) {
+        partitions.add(new Partition(name, number));
       }
     }
-    if (isComplete) {
-      described.put(feeder, new Inputs(partitions, now));
-    }
+    described.put(feeder, new Inputs(partitions, now));
     return partitions;
   }
 
-  private static Future<Map<TopicPartition, ListOffsetsResultInfo>> listOffsets(
-      Admin admin, Collection<TopicPartition> partitions, OffsetSpec spec) {
-    return admin
-        .listOffsets(
-            partitions.stream().collect(Collectors.toMap(Function.identity(), any -> spec)))
-        .all();
+  private static Topic latest(Topic known, Topic reported) {
+    return known.id().equals(reported.id()) && known.partitions() > reported.partitions()
+        ? known
+        : reported;
   }
 
-  private static Map<Partition, Long> offsetsIn(
-      Future<Map<TopicPartition, ListOffsetsResultInfo>> response) {
-    var offsets = new HashMap<Partition, Long>();
-    KafkaOffsetReader.await(response)
-        .forEach((name, found) -> offsets.put(KafkaTypeConverter.fromKafka(name), found.offset()));
-    return offsets;
-  }
-
-  private Admin connected() {
-    var admin = client.get();
-    if (admin != null) {
-      return admin;
-    }
-    var settings = properties.get().admin();
-    settings.put("client.id", properties.get().incarnation().instanceId() + "-feeders");
-    settings.put("retry.backoff.ms", 50);
-    var created = Admin.create(settings);
-    var ofOtherThread = client.compareAndExchange(null, created);
-    if (ofOtherThread == null) {
-      return created;
-    }
-    AdminClients.close(created);
-    return ofOtherThread;
-  }
-
-  private void disconnect(Admin admin) {
-    if (admin != null && client.compareAndSet(admin, null)) {
-      AdminClients.close(admin);
+  /** A missing input is a failure, because one broker's answer does not prove it to be empty. */
+  private <T> T resultOf(ByTopic<T> response, String topic, Feeder feeder) {
+    try {
+      return response.of(topic);
+    } catch (RuntimeException failure) {
+      described.remove(feeder);
+      if (KafkaErrorClassifier.isNotAuthorized(failure)) {
+        throw TableUnavailableException.forbiddenFeeder(feeder, user);
+      }
+      if (KafkaErrorClassifier.isMissingOrForbiddenTopic(failure)) {
+        throw TableUnavailableException.missingFeederInput(feeder, topic);
+      }
+      throw TableUnavailableException.unreachable(
+          "the offsets of stage %s, which feeds the table, cannot be read (%s)"
+              .formatted(feeder.stage(), failure.getMessage()));
     }
   }
 
   @Override
   public void close() {
-    isClosed = true;
-    disconnect(client.get());
+    admin.close();
   }
 }

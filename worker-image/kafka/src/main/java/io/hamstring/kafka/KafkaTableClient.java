@@ -8,53 +8,47 @@ import io.hamstring.stage.Partition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.IsolationLevel;
 
 /**
- * Accesses the topic of a lookup table. Offsets are requested with an admin client, because on the
- * consumer's connection they would wait behind a pending fetch.
+ * Accesses the topics of a worker's lookup tables. Offsets are requested with an admin client,
+ * because on the consumer's connection they would wait behind a pending fetch.
  */
 final class KafkaTableClient implements TableClient {
 
   private final TableAdmin admin;
   private final TableConsumer consumer;
   private final CurrentLogEndReader currentLogEnds;
+  private final String user;
 
   /**
-   * Creates a client for the topic.
-   *
    * @param user the worker's Kafka user, for messages
    */
   KafkaTableClient(
-      String topic,
+      TableAdmin admin,
       Supplier<ClientProperties> properties,
       CurrentLogEndReader currentLogEnds,
       String user) {
-    Function<RuntimeException, TableUnavailableException> failures =
-        failure -> classify(failure, user);
-    this.admin = new TableAdmin(topic, () -> adminSettings(properties.get()), failures);
+    this.admin = admin;
+    this.currentLogEnds = currentLogEnds;
+    this.user = user;
     this.consumer =
         new TableConsumer(
-            topic, () -> consumerSettings(properties.get()), admin::topicId, failures);
-    this.currentLogEnds = currentLogEnds;
-  }
-
-  private static Map<String, Object> adminSettings(ClientProperties properties) {
-    var settings = properties.admin();
-    settings.put("client.id", clientId(properties));
-    settings.put("retry.backoff.ms", 50);
-    return settings;
+            () -> consumerSettings(properties.get()),
+            topics -> classified(admin.topicIds(topics)),
+            this::classify);
+    admin.onNewLeaders(consumer::follow);
   }
 
   private static Map<String, Object> consumerSettings(ClientProperties properties) {
     var settings = properties.changelogConsumer();
-    settings.put("client.id", clientId(properties));
+    settings.put("client.id", TableAdmin.clientId(properties));
     // Fetch from the leader, because a follower learns the high watermark later, which would delay
     // the input.
     settings.remove("client.rack");
-    // Return a fetch as soon as there is a new row or transaction marker. While the table is idle,
+    // Return a fetch as soon as there is a new row or transaction marker. While all tables are
+    // idle,
     // the broker holds each fetch for a second.
     settings.put("fetch.min.bytes", 1);
     settings.put("fetch.max.wait.ms", 1_000);
@@ -63,11 +57,20 @@ final class KafkaTableClient implements TableClient {
     return settings;
   }
 
-  private static String clientId(ClientProperties properties) {
-    return properties.incarnation().instanceId() + "-lookup";
+  private <T> ByTopic<T> classified(ByTopic<T> response) {
+    return topic -> {
+      try {
+        return response.of(topic);
+      } catch (RuntimeException failure) {
+        throw classify(failure);
+      }
+    };
   }
 
-  private static TableUnavailableException classify(RuntimeException failure, String user) {
+  private TableUnavailableException classify(RuntimeException failure) {
+    if (failure instanceof TableAdmin.LeaderUnknownException) {
+      return TableUnavailableException.unreachable(failure.getMessage());
+    }
     if (KafkaErrorClassifier.isMissingOrForbiddenTopic(failure)) {
       var kind = KafkaErrorClassifier.toFailedCall(KafkaOperation.OPEN_CONSUMER, failure).kind();
       return kind == FailureKind.NOT_AUTHORIZED
@@ -82,45 +85,40 @@ final class KafkaTableClient implements TableClient {
   }
 
   @Override
-  public Topic describe() {
-    return admin.describe();
+  public ByTopic<Topic> describe(Set<String> topics) {
+    return classified(admin.describe(topics));
   }
 
   @Override
-  public Map<Partition, Long> highWatermarks(Set<Partition> partitions) {
-    return admin.endOffsets(partitions, IsolationLevel.READ_UNCOMMITTED);
+  public ByTopic<Map<Partition, Long>> highWatermarks(Set<Partition> partitions) {
+    return classified(admin.endOffsets(partitions, IsolationLevel.READ_UNCOMMITTED));
   }
 
   @Override
-  public Map<Partition, Long> logStartOffsets(Set<Partition> partitions) {
-    return admin.startOffsets(partitions);
+  public ByTopic<Map<Partition, Long>> logStartOffsets(Set<Partition> partitions) {
+    return classified(admin.startOffsets(partitions));
   }
 
   @Override
-  public Optional<Cleanup> cleanup() {
-    return admin.cleanup();
+  public ByTopic<Optional<Cleanup>> cleanup(Set<String> topics) {
+    return classified(admin.cleanup(topics));
   }
 
   @Override
-  public Map<Partition, Long> lastStableOffsets(Set<Partition> partitions) {
-    return admin.endOffsets(partitions, IsolationLevel.READ_COMMITTED);
+  public ByTopic<Map<Partition, Long>> lastStableOffsets(Set<Partition> partitions) {
+    return classified(admin.endOffsets(partitions, IsolationLevel.READ_COMMITTED));
   }
 
   @Override
   public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions) {
     // The admin client may have cached a stale leader.
-    admin.disconnect();
+    admin.reconnect();
     return currentLogEnds.verify(partitions);
   }
 
   @Override
-  public Read read(String topicId, Set<Partition> partitions) {
-    return consumer.read(topicId, partitions);
-  }
-
-  @Override
-  public void rewind() {
-    consumer.rewind();
+  public Map<Cursor, Read> read(Set<Cursor> cursors) {
+    return consumer.read(cursors);
   }
 
   @Override

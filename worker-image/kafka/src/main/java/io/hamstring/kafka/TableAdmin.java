@@ -1,212 +1,349 @@
 package io.hamstring.kafka;
 
+import io.hamstring.kafka.SharedAdminClient.Session;
+import io.hamstring.recovery.client.FeederClient.Offsets;
+import io.hamstring.recovery.client.TableClient.ByTopic;
 import io.hamstring.recovery.client.TableClient.Cleanup;
 import io.hamstring.recovery.client.TableClient.Topic;
-import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
-/** Requests the metadata, settings and offsets of a lookup table's topic. Thread-safe. */
+/**
+ * Requests the metadata, settings and offsets of lookup tables and their feeders. The result for a
+ * failed topic throws a {@link KafkaException}. Thread-safe.
+ *
+ * <p>The Kafka clients wait for a silent leader until their request timeout, even if another broker
+ * has been elected. This class therefore watches the metadata while a response is late, and
+ * replaces the clients when a leader has departed.
+ */
 final class TableAdmin {
 
+  private final AdminTimeouts timeouts = new AdminTimeouts();
+  private final SharedAdminClient client;
+  private final Map<Partition, Node> leaders = new ConcurrentHashMap<>();
+  private volatile Consumer<Map<Partition, Node>> onNewLeaders = successors -> {};
+
+  /** The metadata names no leader for a partition. */
+  static final class LeaderUnknownException extends KafkaException {
+    private static final long serialVersionUID = 1L;
+
+    private LeaderUnknownException(String message) {
+      super(message);
+    }
+  }
+
+  TableAdmin(Supplier<ClientProperties> properties) {
+    client = new SharedAdminClient(() -> settings(properties.get()), timeouts);
+  }
+
+  private static Map<String, Object> settings(ClientProperties properties) {
+    var settings = properties.admin();
+    settings.put("client.id", clientId(properties));
+    settings.put("retry.backoff.ms", 50);
+    settings.put("retry.backoff.max.ms", 250);
+    return settings;
+  }
+
+  static String clientId(ClientProperties properties) {
+    return properties.incarnation().instanceId() + "-lookup";
+  }
+
+  /** Sets the listener for the successors of departed leaders. Any thread can call it. */
+  void onNewLeaders(Consumer<Map<Partition, Node>> listener) {
+    onNewLeaders = listener;
+  }
+
+  /** Fails for a topic with a partition that has no leader. */
+  ByTopic<Topic> describe(Set<String> topics) {
+    return client.call(
+        session -> {
+          var descriptions = describe(session, topics, new CompletableFuture<>());
+          return byTopic(
+              topics, topic -> descriptions.get(topic).thenApply(TableAdmin::withLeaders));
+        });
+  }
+
+  ByTopic<String> topicIds(Set<String> topics) {
+    var descriptions = client.call(session -> describe(session, topics, new CompletableFuture<>()));
+    return topic -> descriptions.of(topic).topicId().toString();
+  }
+
+  /** Waits for the metadata until {@code cancellation} completes, and follows its leaders. */
+  private Map<String, CompletableFuture<TopicDescription>> describe(
+      Session session, Set<String> topics, CompletableFuture<?> cancellation) {
+    var descriptions =
+        askAnyBroker(
+            session,
+            cancellation,
+            () -> {
+              var responses = session.admin().describeTopics(topics).topicNameValues();
+              return byTopic(topics, topic -> copyOf(responses.get(topic)));
+            });
+    followLeaders(
+        descriptions.values().stream()
+            .filter(TableAdmin::hasSucceeded)
+            .map(CompletableFuture::join)
+            .toList());
+    return descriptions;
+  }
+
+  /** A repeated request goes to another broker, because the client prefers an idle connection. */
+  private <T> Map<String, CompletableFuture<T>> askAnyBroker(
+      Session session,
+      CompletableFuture<?> cancellation,
+      Supplier<Map<String, CompletableFuture<T>>> request) {
+    long firstSentAt = System.nanoTime();
+    var first = request.get();
+    var firstEnded = allOf(first.values());
+    if (session.endsWithin(timeouts.patience(), firstEnded, cancellation)) {
+      return timed(first, firstSentAt);
+    }
+    long secondSentAt = System.nanoTime();
+    var second = request.get();
+    session.awaitAny(firstEnded, allOf(second.values()), cancellation);
+    return firstEnded.isDone() ? timed(first, firstSentAt) : timed(second, secondSentAt);
+  }
+
+  private <T> Map<String, CompletableFuture<T>> timed(
+      Map<String, CompletableFuture<T>> responses, long sentAt) {
+    if (responses.values().stream().anyMatch(TableAdmin::hasSucceeded)) {
+      timeouts.described(System.nanoTime() - sentAt);
+    }
+    return responses;
+  }
+
   /**
-   * How long to wait for end offsets before checking the metadata for a missing topic or leader.
-   * The admin client would not report either cause, but retry until it times out.
+   * Replaces the clients if a leader has left the in-sync replicas. A former leader that is still
+   * in sync responds, and redirects the clients itself.
    */
-  private static final Duration EXPLAIN_AFTER = Duration.ofMillis(500);
-
-  /** The request timeout after a call has timed out, long enough for a slow broker. */
-  private static final Duration SLOW_BROKER_TIMEOUT = Duration.ofSeconds(30);
-
-  private static final Duration CONFIG_TIMEOUT = Duration.ofSeconds(2);
-
-  private final String topic;
-  private final Supplier<Map<String, Object>> properties;
-  private final Function<RuntimeException, TableUnavailableException> failures;
-  private final AtomicReference<Admin> client = new AtomicReference<>();
-  private volatile boolean hasTimedOut;
-  private volatile boolean isClosed;
-
-  TableAdmin(
-      String topic,
-      Supplier<Map<String, Object>> properties,
-      Function<RuntimeException, TableUnavailableException> failures) {
-    this.topic = topic;
-    this.properties = properties;
-    this.failures = failures;
+  private void followLeaders(List<TopicDescription> descriptions) {
+    var successors = new HashMap<Partition, Node>();
+    for (var description : descriptions) {
+      for (var info : description.partitions()) {
+        if (isKnown(info.leader())) {
+          var partition = new Partition(description.name(), info.partition());
+          var former = leaders.put(partition, info.leader());
+          if (former != null && !former.equals(info.leader()) && !info.isr().contains(former)) {
+            successors.put(partition, info.leader());
+          }
+        }
+      }
+    }
+    if (!successors.isEmpty()) {
+      onNewLeaders.accept(successors);
+      client.replace(successors.values().stream().distinct().toList());
+    }
   }
 
-  Topic describe() {
-    return withClient(admin -> withLeaders(KafkaOffsetReader.await(description(admin))));
+  private static boolean isKnown(Node leader) {
+    return leader != null && !leader.isEmpty();
   }
 
-  String topicId() {
-    return withClient(admin -> KafkaOffsetReader.await(description(admin)).topicId().toString());
-  }
-
-  private Future<TopicDescription> description(Admin admin) {
-    return admin.describeTopics(List.of(topic)).topicNameValues().get(topic);
-  }
-
-  /** Empty if the settings cannot be read. They are not required, so that is not a failure. */
-  Optional<Cleanup> cleanup() {
-    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-    var options = new DescribeConfigsOptions().timeoutMs((int) CONFIG_TIMEOUT.toMillis());
-    return withClient(
-        admin ->
-            admin
-                .describeConfigs(List.of(resource), options)
-                .values()
-                .get(resource)
-                .toCompletionStage()
-                .thenApply(config -> Optional.of(cleanupOf(config)))
-                .exceptionally(unreadable -> Optional.empty())
-                .toCompletableFuture()
-                .join());
-  }
-
-  private static Cleanup cleanupOf(Config config) {
-    var policy = config.get(TopicConfig.CLEANUP_POLICY_CONFIG).value();
-    var deleteRetention = config.get(TopicConfig.DELETE_RETENTION_MS_CONFIG).value();
-    return new Cleanup(
-        policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT),
-        Duration.ofMillis(Long.parseLong(deleteRetention)));
-  }
-
-  private Topic withLeaders(TopicDescription description) {
+  private static Topic withLeaders(TopicDescription description) {
     for (var partition : description.partitions()) {
-      if (partition.leader() == null || partition.leader().isEmpty()) {
-        throw TableUnavailableException.unreachable(
-            new Partition(topic, partition.partition()) + " has no leader");
+      if (!isKnown(partition.leader())) {
+        throw new LeaderUnknownException(
+            new Partition(description.name(), partition.partition()) + " has no leader");
       }
     }
     return new Topic(description.topicId().toString(), description.partitions().size());
   }
 
-  Map<Partition, Long> startOffsets(Set<Partition> partitions) {
+  /** Empty if the brokers refuse the request or omit a setting. A timeout is a failure. */
+  ByTopic<Optional<Cleanup>> cleanup(Set<String> topics) {
+    return client.call(
+        session ->
+            askAnyBroker(
+                session, new CompletableFuture<>(), () -> requestCleanup(session, topics)));
+  }
+
+  private static Map<String, CompletableFuture<Optional<Cleanup>>> requestCleanup(
+      Session session, Set<String> topics) {
+    var resources = byTopic(topics, topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic));
+    var responses = session.admin().describeConfigs(resources.values()).values();
+    return byTopic(
+        topics,
+        topic ->
+            copyOf(responses.get(resources.get(topic)))
+                .thenApply(TableAdmin::cleanupOf)
+                .exceptionallyCompose(
+                    failure ->
+                        KafkaErrorClassifier.isRefusal(failure)
+                            ? CompletableFuture.completedFuture(Optional.empty())
+                            : CompletableFuture.failedFuture(failure)));
+  }
+
+  private static Optional<Cleanup> cleanupOf(Config config) {
+    return setting(config, TopicConfig.CLEANUP_POLICY_CONFIG)
+        .flatMap(
+            policy ->
+                setting(config, TopicConfig.DELETE_RETENTION_MS_CONFIG)
+                    .map(
+                        millis ->
+                            new Cleanup(
+                                policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT),
+                                Duration.ofMillis(Long.parseLong(millis)))));
+  }
+
+  private static Optional<String> setting(Config config, String name) {
+    return Optional.ofNullable(config.get(name)).map(entry -> entry.value());
+  }
+
+  ByTopic<Map<Partition, Long>> startOffsets(Set<Partition> partitions) {
     return offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
   }
 
-  Map<Partition, Long> endOffsets(Set<Partition> partitions, IsolationLevel isolation) {
+  ByTopic<Map<Partition, Long>> endOffsets(Set<Partition> partitions, IsolationLevel isolation) {
     return offsets(partitions, OffsetSpec.latest(), isolation);
   }
 
-  private Map<Partition, Long> offsets(
+  private ByTopic<Map<Partition, Long>> offsets(
       Set<Partition> partitions, OffsetSpec spec, IsolationLevel isolation) {
-    var requests = new HashMap<TopicPartition, OffsetSpec>();
-    partitions.forEach(partition -> requests.put(KafkaTypeConverter.toKafka(partition), spec));
-    return withClient(
-        admin -> {
-          var response = admin.listOffsets(requests, new ListOffsetsOptions(isolation)).all();
-          Future<TopicDescription> explanation = null;
-          while (!endsSoon(response)) {
-            if (explanation != null && explanation.isDone()) {
-              requirePartitions(KafkaOffsetReader.await(explanation), partitions.size());
-              explanation = null;
-            }
-            explanation = explanation == null ? description(admin) : explanation;
-          }
-          var offsets = new HashMap<Partition, Long>();
-          KafkaOffsetReader.await(response)
-              .forEach(
-                  (name, end) -> offsets.put(KafkaTypeConverter.fromKafka(name), end.offset()));
-          return offsets;
-        });
-  }
-
-  private void requirePartitions(TopicDescription description, int count) {
-    if (withLeaders(description).partitions() < count) {
-      throw TableUnavailableException.unreachable(
-          "a broker does not know all partitions of the topic");
-    }
-  }
-
-  private static boolean endsSoon(Future<?> response) {
-    try {
-      response.get(EXPLAIN_AFTER.toMillis(), TimeUnit.MILLISECONDS);
-      return true;
-    } catch (ExecutionException failed) {
-      return true;
-    } catch (TimeoutException late) {
-      return false;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new KafkaException("interrupted", interrupted);
-    }
+    return client.call(
+        session ->
+            awaitLeaders(session, partitions, listOffsets(session, partitions, spec, isolation)));
   }
 
   /**
-   * Runs a call, and discards the client on failure, because a new client reloads the credentials
-   * and has no abandoned calls.
+   * Reads high watermarks and a group's offsets in one round trip, omitting the offsets that the
+   * group lacks. It does not require stable offsets, because a busy group has an open transaction
+   * almost all the time.
    */
-  private <T> T withClient(Function<Admin, T> call) {
-    boolean hasSucceeded = false;
-    try {
-      var result = call.apply(connected());
-      hasSucceeded = true;
-      return result;
-    } catch (TableUnavailableException explained) {
-      throw explained;
-    } catch (RuntimeException failure) {
-      hasTimedOut = KafkaErrorClassifier.isTimeout(failure);
-      throw failures.apply(failure);
-    } finally {
-      if (!hasSucceeded || isClosed) {
-        disconnect();
+  ByTopic<Offsets> groupOffsets(String group, Set<Partition> partitions) {
+    var wanted =
+        new ListConsumerGroupOffsetsSpec().topicPartitions(KafkaTypeConverter.toKafka(partitions));
+    return client.call(
+        session -> {
+          var ends =
+              listOffsets(
+                  session, partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+          var committed =
+              copyOf(
+                  session
+                      .admin()
+                      .listConsumerGroupOffsets(Map.of(group, wanted))
+                      .partitionsToOffsetAndMetadata(group));
+          var both =
+              byTopic(
+                  ends.keySet(),
+                  topic -> ends.get(topic).thenCombine(committed, TableAdmin::offsetsOf));
+          return awaitLeaders(session, partitions, both);
+        });
+  }
+
+  private static Offsets offsetsOf(
+      Map<Partition, Long> ends, Map<TopicPartition, OffsetAndMetadata> group) {
+    var committed = new HashMap<Partition, Long>();
+    for (var partition : ends.keySet()) {
+      var offset = group.get(KafkaTypeConverter.toKafka(partition));
+      if (offset != null) {
+        committed.put(partition, offset.offset());
       }
+    }
+    return new Offsets(ends, committed);
+  }
+
+  private static Map<String, CompletableFuture<Map<Partition, Long>>> listOffsets(
+      Session session, Set<Partition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+    var requests =
+        partitions.stream().collect(Collectors.toMap(KafkaTypeConverter::toKafka, any -> spec));
+    var response = session.admin().listOffsets(requests, new ListOffsetsOptions(isolation));
+    var ofTopics = partitions.stream().collect(Collectors.groupingBy(Partition::topic));
+    return byTopic(
+        ofTopics.keySet(),
+        topic -> {
+          var results = new HashMap<Partition, CompletableFuture<Long>>();
+          for (var partition : ofTopics.get(topic)) {
+            var result = response.partitionResult(KafkaTypeConverter.toKafka(partition));
+            results.put(partition, copyOf(result).thenApply(found -> found.offset()));
+          }
+          return allOf(results.values())
+              .thenApply(
+                  all ->
+                      results.keySet().stream()
+                          .collect(Collectors.toMap(one -> one, one -> results.get(one).join())));
+        });
+  }
+
+  /**
+   * Waits for responses from the leaders. While they are late, it fails the topics that are missing
+   * or lack a leader. The admin client would not report either cause, but retry until it times out.
+   */
+  private <T> Map<String, CompletableFuture<T>> awaitLeaders(
+      Session session, Set<Partition> partitions, Map<String, CompletableFuture<T>> responses) {
+    var ended = allOf(responses.values());
+    while (!session.endsWithin(timeouts.patience(), ended)) {
+      describe(session, responses.keySet(), ended)
+          .forEach(
+              (topic, description) ->
+                  description
+                      .thenAccept(described -> requirePartitions(described, partitions))
+                      .exceptionally(
+                          failure -> {
+                            responses.get(topic).completeExceptionally(failure);
+                            return null;
+                          }));
+    }
+    return responses;
+  }
+
+  private static void requirePartitions(TopicDescription description, Set<Partition> partitions) {
+    if (partitions.contains(
+        new Partition(description.name(), withLeaders(description).partitions()))) {
+      throw new LeaderUnknownException(
+          "a broker does not know all partitions of " + description.name());
     }
   }
 
-  private Admin connected() {
-    var admin = client.get();
-    if (admin == null) {
-      var settings = properties.get();
-      if (hasTimedOut) {
-        int millis = (int) SLOW_BROKER_TIMEOUT.toMillis();
-        settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, millis);
-        settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 2 * millis);
-      }
-      admin = Admin.create(settings);
-      var ofOtherThread = client.compareAndExchange(null, admin);
-      if (ofOtherThread != null) {
-        AdminClients.close(admin);
-        return ofOtherThread;
-      }
-    }
-    return admin;
+  private static <T> Map<String, T> byTopic(Set<String> topics, Function<String, T> value) {
+    return topics.stream().collect(Collectors.toMap(Function.identity(), value));
   }
 
-  /** Closes the admin client, so that the next call creates a new one. */
-  void disconnect() {
-    Optional.ofNullable(client.getAndSet(null)).ifPresent(AdminClients::close);
+  /** A copy that can be completed, unlike the client's own futures and their dependents. */
+  private static <T> CompletableFuture<T> copyOf(KafkaFuture<T> response) {
+    var original = response.toCompletionStage().toCompletableFuture();
+    return CompletableFuture.allOf(original).thenApply(done -> original.join());
+  }
+
+  private static CompletableFuture<Void> allOf(Collection<? extends CompletableFuture<?>> futures) {
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new));
+  }
+
+  private static boolean hasSucceeded(CompletableFuture<?> response) {
+    return response.isDone() && !response.isCompletedExceptionally();
+  }
+
+  /** Discards the leaders that the admin client has cached. */
+  void reconnect() {
+    client.replace(List.of());
   }
 
   void close() {
-    isClosed = true;
-    disconnect();
+    client.close();
   }
 }

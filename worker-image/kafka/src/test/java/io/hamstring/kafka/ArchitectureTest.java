@@ -61,7 +61,7 @@ class ArchitectureTest {
                       PartitionHandover.class,
                       ChangelogAdmin.class,
                       TableAdmin.class,
-                      KafkaFeederClient.class,
+                      SharedAdminClient.class,
                       DatabaseResume.class,
                       ClientProperties.class)))
           .should()

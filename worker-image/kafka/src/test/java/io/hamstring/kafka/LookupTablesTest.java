@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.broker.BrokerRelay;
 import io.hamstring.broker.BrokerSecurity;
+import io.hamstring.contract.report.LookupReport;
+import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.LookupTable;
@@ -15,17 +18,27 @@ import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerInterceptor;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -75,11 +88,15 @@ class LookupTablesTest {
   }
 
   private ExactlyOnceProcessor.Builder builder(TestKafka broker) {
+    return builder(broker, broker.broker().bootstrapServers());
+  }
+
+  private ExactlyOnceProcessor.Builder builder(TestKafka broker, String servers) {
     kafka = broker;
     payments = kafka.createTopic(1);
     enriched = kafka.createTopic(1);
     merchants = payments + "-merchants";
-    return ExactlyOnceProcessor.builder(kafka.broker().bootstrapServers(), payments)
+    return ExactlyOnceProcessor.builder(servers, payments)
         .from(payments)
         .to(enriched)
         .lookupTable("merchants", merchants)
@@ -116,6 +133,22 @@ class LookupTablesTest {
         .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThat(problem()).contains("lookup table merchants", merchants, text));
+  }
+
+  private LookupReport.Table table(String name) {
+    return processor.report().extensions().lookup().tables().stream()
+        .filter(table -> table.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Writes a new row, and waits until the table has it and reports no problem. */
+  private void assertAdvances(String name, String topic) {
+    long rows = table(name).rows() + 1;
+    kafka.writeWithKey(topic, 0, "row" + rows, "value");
+    await(name)
+        .atMost(TIMEOUT)
+        .until(() -> table(name).rows() == rows && table(name).waiting() == null);
   }
 
   private double gauge(String name) {
@@ -262,22 +295,129 @@ class LookupTablesTest {
   }
 
   @Test
+  void aSlowResponseWithTheTopicsSettingsIsAwaited(TestKafka broker) throws IOException {
+    var slow = BrokerRelay.slowNetwork(Duration.ofMillis(2_500));
+    BrokerRelay.Interceptor slowSettings =
+        (request, target) ->
+            ByteBuffer.wrap(request).getShort() == ApiKeys.DESCRIBE_CONFIGS.id
+                ? slow.exchange(request, target)
+                : target.send(request);
+    var threads = Executors.newCachedThreadPool();
+    try (var relay =
+        new BrokerRelay(broker.broker().bootstrapServers(), null, slowSettings, threads)) {
+      var builder = builder(broker, relay.bootstrapServers());
+      kafka.createTopicNamed(merchants, 1);
+      kafka.writeWithKey(merchants, 0, "m1", "food");
+      kafka.writeWithKey(merchants, 0, "m2", "travel");
+      kafka.deleteRecordsBefore(merchants, 0, 1);
+      processor = builder.start(new Enrich());
+      pay("m1", null);
+
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> problem().contains("has lost records") || !kafka.values(enriched).isEmpty());
+
+      assertThat(kafka.values(enriched)).isEmpty();
+      processor.close();
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  /** Registers the consumers of lookup tables while they are open. The producer loads it too. */
+  public static final class OpenConsumers
+      implements ConsumerInterceptor<byte[], byte[]>, ProducerInterceptor<byte[], byte[]> {
+    static final Set<OpenConsumers> OF_TABLES = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public void configure(Map<String, ?> settings) {
+      if (settings.get("client.id").toString().endsWith("-lookup")) {
+        OF_TABLES.add(this);
+      }
+    }
+
+    @Override
+    public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> records) {
+      return records;
+    }
+
+    @Override
+    public ProducerRecord<byte[], byte[]> onSend(ProducerRecord<byte[], byte[]> record) {
+      return record;
+    }
+
+    @Override
+    public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+      // A table commits no offsets.
+    }
+
+    @Override
+    public void close() {
+      OF_TABLES.remove(this);
+    }
+  }
+
+  @Test
+  void tablesShareTheirClientsButNotTheirProblems(TestKafka broker) throws IOException {
+    var shops = broker.createTopic(2);
+    var builder =
+        builder(broker)
+            .lookupTable("shops", shops)
+            .lookupTable("shops-again", shops)
+            .clientProperties(Map.of("interceptor.classes", OpenConsumers.class.getName()));
+    processor = builder.start(new Enrich());
+    pay("m1", "food");
+    awaitProblem("does not exist");
+    assertAdvances("shops", shops);
+
+    kafka.createTopicNamed(merchants, 1);
+    kafka.writeWithKey(merchants, 0, "m1", "food");
+    awaitOutputs();
+    assertThat(table("shops-again").rows()).isOne();
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> {
+              assertThat(OpenConsumers.OF_TABLES).hasSize(1);
+              assertThat(Thread.getAllStackTraces().keySet())
+                  .filteredOn(thread -> thread.getName().matches("kafka-admin.*-lookup"))
+                  .hasSize(1);
+            });
+
+    kafka.writeCorruptBatch(merchants, 0);
+    pay("m2", "travel");
+    awaitProblem("the topic cannot be read");
+    assertAdvances("shops", shops);
+
+    kafka.recreateTopic(merchants, 1);
+    kafka.writeWithKey(merchants, 0, "m2", "travel");
+    awaitOutputs();
+    assertThat(table("shops-again").rows()).isEqualTo(2);
+  }
+
+  @Test
   void aMissingAclIsNamedUntilItIsGranted() throws IOException {
     var security = BrokerSecurity.plain(Map.of("shop", "secret")).withAcls();
     try (var secured =
         TestKafka.start(TestKafka.brokerOptions(folder.resolve("broker")).with(security))) {
-      var builder = builder(secured).clientProperties(security.clientSettings("shop"));
+      var shops = secured.createTopic(1);
+      var builder =
+          builder(secured)
+              .lookupTable("shops", shops)
+              .clientProperties(security.clientSettings("shop"));
       kafka.createTopicNamed(merchants, 1);
       kafka.writeWithKey(merchants, 0, "m1", "food");
       kafka.createAcls(
           List.of(
               allow(ResourceType.TOPIC, payments, AclOperation.READ),
+              allow(ResourceType.TOPIC, shops, AclOperation.READ),
               allow(ResourceType.TOPIC, enriched, AclOperation.WRITE),
               allow(ResourceType.GROUP, "*", AclOperation.READ),
               allow(ResourceType.TRANSACTIONAL_ID, "*", AclOperation.WRITE)));
       processor = builder.start(new Enrich());
       pay("m1", "food");
       awaitProblem("grant Read on the topic");
+      assertAdvances("shops", shops);
       var read = List.of(allow(ResourceType.TOPIC, merchants, AclOperation.READ));
       kafka.createAcls(read);
       awaitOutputs();
@@ -295,6 +435,8 @@ class LookupTablesTest {
                 pay(merchant, "travel");
                 return problem().contains("grant Read on the topic");
               });
+      assertAdvances("shops", shops);
+      assertThat(table("merchants").waiting().cause()).isEqualTo(WaitCause.TABLE_FORBIDDEN);
       kafka.createAcls(read);
       awaitOutputs();
       processor.close();

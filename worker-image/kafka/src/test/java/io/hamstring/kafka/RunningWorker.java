@@ -6,10 +6,12 @@ import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.context.WorkerEvent;
+import io.hamstring.recovery.lookup.TableStores;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.RecordProcessor;
 import io.hamstring.stage.StageContext;
+import io.hamstring.stage.StageInitializer;
 import io.hamstring.stage.StageProcessor;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -46,8 +48,17 @@ final class RunningWorker implements AutoCloseable {
         new KafkaClientFactory(settings, incarnation, restarts, new SimpleMeterRegistry());
     var stage = StageProcessor.of(processor);
     var outputs = settings.stage().outputs().stream().map(WorkerSettings.Output::topic).toList();
-    stage.init(new StageContext("copy", outputs, Map.of()));
-    loop = new ProcessingLoop(settings, incarnation, clients, stage, threads, events::add);
+    var tables = new TableStores(settings.stage().lookupTables());
+    StageInitializer.init(stage, new StageContext("copy", outputs, Map.of()), tables.forStage());
+    loop =
+        new ProcessingLoop(
+            settings,
+            incarnation,
+            clients,
+            clients.tableSources(tables),
+            stage,
+            threads,
+            events::add);
     thread = new Thread(loop, "loop");
     thread.start();
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 public interface FeederClient {
 
   /**
-   * The offsets of a feeder's input. A topic that does not exist has no partitions.
+   * The offsets of a feeder's input.
    *
    * @param committed the group's offsets, or the log start of a partition that has none
    */

@@ -39,6 +39,15 @@ public final class TableUnavailableException extends RuntimeException {
             .formatted(feeder.stage(), feeder.group(), String.join(", ", feeder.inputs()), user));
   }
 
+  /** A broker does not know an input topic of a stage that feeds the table. */
+  public static TableUnavailableException missingFeederInput(Feeder feeder, String topic) {
+    return new TableUnavailableException(
+        WaitCause.TABLE_FEEDER,
+        ("stage %s feeds the table, and its input topic %s does not exist; create that topic, or set"
+                + " waitForFeeder: false on the table, with which records can miss rows")
+            .formatted(feeder.stage(), topic));
+  }
+
   /** A failure of the brokers or the network. */
   public static TableUnavailableException unreachable(String what) {
     return new TableUnavailableException(

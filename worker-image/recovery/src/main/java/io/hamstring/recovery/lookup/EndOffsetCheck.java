@@ -6,6 +6,7 @@ import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -13,7 +14,8 @@ import java.util.stream.IntStream;
 
 /**
  * Reads the end offsets of a lookup table's topic, and detects whether the topic was truncated or
- * recreated. A check blocks on the brokers, so checks run off the loop thread, one at a time.
+ * recreated. A {@link CheckBatch} sends the requests off the loop thread, and passes each response
+ * to this class.
  *
  * <p>Most checks are a single request for the high watermarks. Such a check cannot detect a
  * recreated topic whose offsets are higher than the old topic's. The {@link TableLoader} detects
@@ -27,7 +29,8 @@ final class EndOffsetCheck {
    */
   private static final Duration METADATA_MAX_AGE = Duration.ofSeconds(1);
 
-  private final String topic;
+  final String topic;
+
   private final TableClient client;
 
   /** The ID of the table's topic; null before the first check. */
@@ -38,6 +41,8 @@ final class EndOffsetCheck {
   private TopicRetention retention = TopicRetention.UNKNOWN;
   private long retentionReadAt;
   private boolean hasFailed;
+  private Map<Partition, Long> highWatermarks = Map.of();
+  private Map<Partition, Long> lastStableOffsets = Map.of();
 
   sealed interface Result {}
 
@@ -63,61 +68,79 @@ final class EndOffsetCheck {
     this.client = client;
   }
 
+  Set<Partition> partitions() {
+    return partitions;
+  }
+
+  boolean needsDescription(long now) {
+    return topicId == null || hasFailed || now - describedAt >= METADATA_MAX_AGE.toNanos();
+  }
+
+  /** Returns a result if the description ends the check. */
+  Optional<Result> onDescription(TableClient.Topic described, long now) {
+    return isRecreated(described, now) ? Optional.of(recreated()) : Optional.empty();
+  }
+
   /**
-   * Runs one check.
+   * Returns a result if the high watermarks end the check. Blocks on the brokers if a partition
+   * seems to have become shorter.
    *
    * @param reached offsets that the partitions were known to have reached before this check
-   * @param findsTransactions whether to request the last stable offsets as well
    */
-  Result run(Map<Partition, Long> reached, boolean findsTransactions, long now) {
-    try {
-      var result = check(reached, findsTransactions, now);
-      hasFailed = false;
-      return result;
-    } catch (TableUnavailableException failure) {
-      hasFailed = true;
-      return new Failed(failure);
+  Optional<Result> onHighWatermarks(
+      Map<Partition, Long> offsets, Map<Partition, Long> reached, long now) {
+    highWatermarks = ofOwnPartitions(offsets);
+    lastStableOffsets = Map.of();
+    var suspects = shorter(highWatermarks, reached);
+    if (suspects.isEmpty()) {
+      return Optional.empty();
     }
+    if (isRecreated(client.describe(Set.of(topic)).of(topic), now)) {
+      return Optional.of(recreated());
+    }
+    highWatermarks = verified(highWatermarks, suspects);
+    return shorter(highWatermarks, reached).stream()
+        .findFirst()
+        .map(truncated -> new HistoryChanged(truncated + " was truncated"));
   }
 
-  private Result check(Map<Partition, Long> reached, boolean findsTransactions, long now) {
-    boolean describesFirst =
-        topicId == null || hasFailed || now - describedAt >= METADATA_MAX_AGE.toNanos();
-    if (describesFirst && isRecreated(now)) {
-      return recreated();
-    }
-    var ends = client.highWatermarks(partitions);
-    var suspects = shorter(ends, reached);
-    if (!suspects.isEmpty()) {
-      if (isRecreated(now)) {
-        return recreated();
-      }
-      ends = verified(ends, suspects);
-      var truncated = shorter(ends, reached);
-      if (!truncated.isEmpty()) {
-        return new HistoryChanged(truncated.iterator().next() + " was truncated");
-      }
-    }
-    if (retention.logStarts().isEmpty()
-        || now - retentionReadAt >= TopicRetention.MAX_AGE.toNanos()) {
-      retention =
-          new TopicRetention(
-              client.logStartOffsets(partitions), client.cleanup().or(retention::cleanup));
-      retentionReadAt = now;
-    }
-    return new Ends(
-        topicId,
-        ends,
-        findsTransactions ? client.lastStableOffsets(partitions) : Map.of(),
-        retention);
+  boolean needsRetention(long now) {
+    return retention.logStarts().isEmpty()
+        || now - retentionReadAt >= TopicRetention.MAX_AGE.toNanos();
+  }
+
+  void onRetention(
+      Map<Partition, Long> logStarts, Optional<TableClient.Cleanup> cleanup, long now) {
+    retention = new TopicRetention(ofOwnPartitions(logStarts), cleanup.or(retention::cleanup));
+    retentionReadAt = now;
+  }
+
+  void onLastStableOffsets(Map<Partition, Long> offsets) {
+    lastStableOffsets = ofOwnPartitions(offsets);
+  }
+
+  /** Another table on the same topic can have requested more partitions. */
+  private Map<Partition, Long> ofOwnPartitions(Map<Partition, Long> offsets) {
+    var own = new HashMap<>(offsets);
+    own.keySet().retainAll(partitions);
+    return own;
+  }
+
+  Result succeeded() {
+    hasFailed = false;
+    return new Ends(topicId, highWatermarks, lastStableOffsets, retention);
+  }
+
+  Result failed(TableUnavailableException failure) {
+    hasFailed = true;
+    return new Failed(failure);
   }
 
   /**
-   * Refreshes the topic metadata, and returns whether the topic ID has changed. The set of
-   * partitions only grows, because a broker with stale metadata can report too few.
+   * Adopts the topic metadata, and returns whether the topic ID has changed. The set of partitions
+   * only grows, because a broker with stale metadata can report too few.
    */
-  private boolean isRecreated(long now) {
-    var described = client.describe();
+  private boolean isRecreated(TableClient.Topic described, long now) {
     describedAt = now;
     if (topicId != null && !topicId.equals(described.id())) {
       return true;

@@ -73,7 +73,7 @@ final class FeederFollower {
     this.onChange = onChange;
     movedAt = context.nanos();
     checkedAt = movedAt - MAX_CHECK_INTERVAL.toNanos();
-    retryDelay = new RetryDelay(movedAt);
+    retryDelay = RetryDelay.ofChecks(movedAt);
   }
 
   /** The latest poll before which the feeder's input is committed; 0 before the first. */

@@ -40,6 +40,7 @@ public final class LookupManager {
   private final BooleanSupplier hasRunningCalls;
   private final HeldInput input;
   private final FeederChain feeders;
+  private final TableTasks tasks;
   private final LookupReporter reporter;
   private long releasedPoll = -1;
 
@@ -65,9 +66,8 @@ public final class LookupManager {
     this.feeders = new FeederChain(context, input, this::advance);
     this.reporter = new LookupReporter(context, input, feeders, limit, events);
     this.tables =
-        sources.stream()
-            .map(source -> new TableFollower(source, context, events, this::advance))
-            .toList();
+        sources.stream().map(source -> new TableFollower(source, context, events)).toList();
+    this.tasks = new TableTasks(tables, context, this::advance);
   }
 
   /**
@@ -111,13 +111,10 @@ public final class LookupManager {
     }
     long now = context.nanos();
     feeders.advance(now);
+    tasks.checkIfDue(feeders.clearedPoll(), now);
+    tasks.read(tables.stream().filter(table -> canRead(table, now)).toList(), this::maxBytes);
     long released = Long.MAX_VALUE;
     for (var table : tables) {
-      table.checkIfDue(feeders.clearedPoll(), now);
-      if (table.isReadDue(now) && !(table.dropsRows() && hasRunningCalls.getAsBoolean())) {
-        long ofState = Math.max(0, stateBytes.getAsLong() - limit / OVERDRAFT_DIVISOR);
-        table.read(Math.max(0, limit - ofState - (bytes() - table.progress().bytes())));
-      }
       released = Math.min(released, table.releasedPoll());
     }
     if (released != releasedPoll) {
@@ -126,12 +123,21 @@ public final class LookupManager {
     }
   }
 
+  private boolean canRead(TableFollower table, long now) {
+    return table.isReadDue(now) && !(table.dropsRows() && hasRunningCalls.getAsBoolean());
+  }
+
+  /** The memory that the state stores and the other tables leave to a table. */
+  private long maxBytes(TableFollower table) {
+    long ofState = Math.max(0, stateBytes.getAsLong() - limit / OVERDRAFT_DIVISOR);
+    return Math.max(0, limit - ofState - (bytes() - table.progress().bytes()));
+  }
+
   /** Shortens a wait of the loop, so that it ends when the next check is due. */
   public Duration limitWait(Duration wait) {
-    long due = feeders.nanosUntilCheck(context.nanos());
-    for (var table : tables) {
-      due = Math.min(due, table.nanosUntilCheck(feeders.clearedPoll(), context.nanos()));
-    }
+    long now = context.nanos();
+    long due =
+        Math.min(feeders.nanosUntilCheck(now), tasks.nanosUntilCheck(feeders.clearedPoll(), now));
     // Round up, because the consumer's poll timeout has millisecond precision.
     return due < wait.toNanos() ? Duration.ofMillis(Math.max(0, due) / 1_000_000 + 1) : wait;
   }
@@ -173,6 +179,6 @@ public final class LookupManager {
 
   public void close() {
     feeders.close();
-    tables.forEach(TableFollower::close);
+    tasks.close();
   }
 }

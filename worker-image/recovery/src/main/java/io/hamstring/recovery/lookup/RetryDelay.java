@@ -6,13 +6,25 @@ import java.time.Duration;
 /** When a request may be sent next. The delay doubles with each consecutive failure. */
 final class RetryDelay {
 
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+  private static final Duration FIRST = Duration.ofMillis(100);
 
+  private final Backoff backoff;
   private long notBefore;
   private int failures;
 
-  RetryDelay(long now) {
+  private RetryDelay(Duration max, long now) {
+    backoff = new Backoff(FIRST, max);
     notBefore = now;
+  }
+
+  /** For offset requests. The delay stays short, because input waits for it after an election. */
+  static RetryDelay ofChecks(long now) {
+    return new RetryDelay(Duration.ofSeconds(1), now);
+  }
+
+  /** For reads, each of whose failures costs a new consumer. */
+  static RetryDelay ofReads(long now) {
+    return new RetryDelay(Duration.ofSeconds(5), now);
   }
 
   /** Zero if the request may be sent now. */
@@ -21,7 +33,7 @@ final class RetryDelay {
   }
 
   void failed(long now) {
-    notBefore = now + BACKOFF.after(++failures).toNanos();
+    notBefore = now + backoff.after(++failures).toNanos();
   }
 
   void succeeded() {

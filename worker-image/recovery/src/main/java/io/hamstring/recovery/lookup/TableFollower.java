@@ -13,13 +13,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Keeps one lookup table up to date, and tracks which input records the table is recent enough for.
  * Used by the loop thread only.
  *
- * <p>Two kinds of background task run independently, at most one of each at a time. A
+ * <p>{@link TableTasks} runs two kinds of background task for it, at most one of each at a time. A
  * <em>check</em> ({@link EndOffsetCheck}) reads the table's high watermarks. A <em>turn</em> of the
  * {@link TableLoader} reads the next records into the table.
  *
@@ -69,11 +68,16 @@ final class TableFollower {
   /** The shortest interval between reloads that drop the rows that retention has removed. */
   private static final Duration MIN_EXPIRY_INTERVAL = Duration.ofMinutes(10);
 
+  /**
+   * A read failure is over once the position advances, or after this time without another failure.
+   * A read without records proves nothing, because another table can have ended it.
+   */
+  private static final Duration READ_FAILURE_LIFE = Duration.ofSeconds(15);
+
   final TableSource source;
 
   private final LoopContext context;
   private final Consumer<WorkerEvent> events;
-  private final Runnable onChange;
   private final RetryDelay checkDelay;
   private final RetryDelay readDelay;
 
@@ -113,6 +117,11 @@ final class TableFollower {
   /** Null unless the latest check has failed. */
   private TableUnavailableException checkFailure;
 
+  /** Null unless reads are failing. */
+  private TableUnavailableException readFailure;
+
+  private long readFailedAt;
+
   /**
    * The memory limit in bytes that the table last exceeded. It is -1 if the table has never
    * exceeded its limit, or has been loaded since.
@@ -124,18 +133,13 @@ final class TableFollower {
   /** Why the table is not up to date. The description ends with the remedy, if there is one. */
   record Delay(WaitCause cause, String description) {}
 
-  /**
-   * @param onChange runs on the loop thread after each end offset check and each read of the loader
-   */
-  TableFollower(
-      TableSource source, LoopContext context, Consumer<WorkerEvent> events, Runnable onChange) {
+  TableFollower(TableSource source, LoopContext context, Consumer<WorkerEvent> events) {
     this.source = source;
     this.context = context;
     this.events = events;
-    this.onChange = onChange;
     long now = context.nanos();
-    checkDelay = new RetryDelay(now);
-    readDelay = new RetryDelay(now);
+    checkDelay = RetryDelay.ofChecks(now);
+    readDelay = RetryDelay.ofReads(now);
     checkedAt = now - MIN_CHECK_INTERVAL.toNanos();
     expiredAt = now - MIN_EXPIRY_INTERVAL.toNanos();
     reset(now);
@@ -146,6 +150,7 @@ final class TableFollower {
     check = new EndOffsetCheck(source.topic(), source.client());
     loader = new TableLoader(source);
     progress = Progress.NONE;
+    readFailure = null;
     partitions = Set.of();
     lastStableOffsets = Map.of();
     retention = TopicRetention.UNKNOWN;
@@ -190,13 +195,13 @@ final class TableFollower {
   }
 
   /**
-   * The time until the next end offset check is due, or {@code Long.MAX_VALUE} during one.
+   * The time until the next end offset check is due, provided that none is running.
    *
    * @param poll the number of the latest poll that returned input
    */
   long nanosUntilCheck(long poll, long now) {
     boolean isUrgent = needsCheck || (poll > checkedPoll && targets.size() < MAX_TARGETS);
-    if (isChecking || isClosed) {
+    if (isClosed) {
       return Long.MAX_VALUE;
     }
     long interval = isUrgent ? MIN_CHECK_INTERVAL.toNanos() : routineIntervalNanos();
@@ -213,10 +218,15 @@ final class TableFollower {
         : DIAGNOSIS_INTERVAL.toNanos();
   }
 
-  void checkIfDue(long poll, long now) {
-    if (nanosUntilCheck(poll, now) > 0) {
-      return;
-    }
+  boolean isChecking() {
+    return isChecking;
+  }
+
+  boolean hasFailedCheck() {
+    return checkFailure != null;
+  }
+
+  CheckBatch.Entry startCheck(long poll, long now) {
     isChecking = true;
     needsCheck = false;
     checkedAt = now;
@@ -230,8 +240,10 @@ final class TableFollower {
     boolean isLate =
         !targets.isEmpty() && now - targets.getFirst().since() >= DIAGNOSIS_INTERVAL.toNanos();
     var started = check;
-    submit(
-        () -> started.run(reached, isLate, now),
+    return new CheckBatch.Entry(
+        started,
+        reached,
+        isLate,
         result -> {
           isChecking = false;
           if (started == check) {
@@ -325,7 +337,7 @@ final class TableFollower {
     return EndOffsetCheck.shorter(progress.positions(), targets.getFirst().ends());
   }
 
-  /** Whether {@link #read} can start a turn. */
+  /** Whether the loader can take another turn. */
   boolean isReadDue(long now) {
     return !isReading
         && !isClosed
@@ -347,15 +359,17 @@ final class TableFollower {
    *
    * @param maxBytes the memory that this table may use
    */
-  void read(long maxBytes) {
+  ReadBatch.Entry startTurn(long maxBytes) {
     isReading = true;
     hasStartedLoading = true;
     var started = loader;
-    var id = topicId;
-    var assigned = partitions;
     var loadEnds = progress.isLoaded() ? Map.<Partition, Long>of() : targets.getFirst().ends();
-    submit(
-        () -> started.turn(id, assigned, loadEnds, maxBytes),
+    return new ReadBatch.Entry(
+        started,
+        topicId,
+        partitions,
+        loadEnds,
+        maxBytes,
         next -> {
           isReading = false;
           if (started == loader) {
@@ -383,12 +397,12 @@ final class TableFollower {
       events.accept(
           new WorkerEvent.TableLoaded(source.store().name(), next.rows(), next.bytes(), took));
     }
-    renewTargetsAfterGap(previous, next, now);
+    renewTargetsAfterGap(previous, next, endsReadFailure(next, hasAdvanced, now), now);
     switch (next.stop()) {
       case DONE, MORE_PARTITIONS -> {
         needsCheck |= next.stop() == Stop.MORE_PARTITIONS;
         exceededLimit = next.isLoaded() ? -1 : exceededLimit;
-        if (next.isLoaded()) {
+        if (next.isLoaded() && readFailure == null) {
           readDelay.succeeded();
         }
       }
@@ -409,26 +423,27 @@ final class TableFollower {
     releaseReachedTargets(now);
   }
 
+  /** Updates {@link #readFailure}, and returns whether this turn has ended a failure. */
+  private boolean endsReadFailure(Progress next, boolean hasAdvanced, long now) {
+    if (next.stop() == Stop.FAILED) {
+      readFailure = next.failure();
+      readFailedAt = now;
+      return false;
+    }
+    boolean ends =
+        readFailure != null && (hasAdvanced || now - readFailedAt >= READ_FAILURE_LIFE.toNanos());
+    readFailure = ends ? null : readFailure;
+    return ends;
+  }
+
   /** Renews the targets once the loader has finished a load, a failure or the wait for a row. */
-  private void renewTargetsAfterGap(Progress previous, Progress next, long now) {
+  private void renewTargetsAfterGap(
+      Progress previous, Progress next, boolean endsFailure, long now) {
     boolean isFirstUse = !previous.isLoaded() || (lacksFirstRow(previous) && !lacksFirstRow(next));
-    boolean hadGap = isFirstUse || previous.stop() == Stop.FAILED;
-    if (hadGap && next.isLoaded() && next.stop() != Stop.FAILED && checkedPoll > 0) {
+    if ((isFirstUse || endsFailure) && next.isLoaded() && checkedPoll > 0) {
       renewTargets(now);
       reachedPoll = isFirstUse ? -1 : reachedPoll;
     }
-  }
-
-  private <T> void submit(Supplier<T> task, Consumer<T> handler) {
-    context.submitLookup(
-        () -> {
-          var result = task.get();
-          context.post(
-              () -> {
-                handler.accept(result);
-                onChange.run();
-              });
-        });
   }
 
   /** Whether the table has stopped loading because it does not fit. */
@@ -450,7 +465,7 @@ final class TableFollower {
    * @param stateBytes the memory of the worker's state stores
    */
   Delay delay(long now, long stateBytes) {
-    var failure = checkFailure == null ? progress.failure() : checkFailure;
+    var failure = checkFailure == null ? readFailure : checkFailure;
     if (failure != null) {
       return new Delay(failure.waitCause(), failure.getMessage());
     }
@@ -509,6 +524,5 @@ final class TableFollower {
   void close() {
     isClosed = true;
     loader.cancel();
-    source.client().close();
   }
 }

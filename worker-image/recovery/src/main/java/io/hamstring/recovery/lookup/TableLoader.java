@@ -6,23 +6,24 @@ import io.hamstring.stage.LookupTableStore;
 import io.hamstring.stage.Partition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reads a lookup table's topic from the beginning into its store. Each call of {@link #turn} reads
- * once, off the loop thread.
+ * Reads a lookup table's topic from the beginning into its store. In each turn, a {@link ReadBatch}
+ * reads once, off the loop thread.
  */
 final class TableLoader {
 
   private final LookupTableStore store;
-  private final TableClient client;
+  private final String topic;
   private final AtomicBoolean isWritten;
 
   private final Map<Integer, Long> firstKeyedOffsets = new HashMap<>();
 
   private long keylessRecords;
-  private Map<Partition, Long> positions = Map.of();
+  private Map<Partition, TableClient.Position> positions = Map.of();
   private boolean hasStarted;
   private volatile boolean isCancelled;
 
@@ -73,65 +74,78 @@ final class TableLoader {
 
   TableLoader(TableSource source) {
     store = source.store();
-    client = source.client();
+    topic = source.topic();
     isWritten = source.isWritten();
   }
 
-  /**
-   * Reads the next records and applies them to the table. The first turn clears the store, so the
-   * stage must not be processing records during that turn.
-   *
-   * @param loadEnds the offsets at which the initial load is complete
-   */
-  Progress turn(
-      String topicId, Set<Partition> partitions, Map<Partition, Long> loadEnds, long maxBytes) {
-    if (!isWritten.compareAndSet(false, true)) {
-      return Progress.BUSY;
-    }
-    try {
-      return progress(
-          isCancelled ? Stop.DONE : read(topicId, partitions, loadEnds, maxBytes), null);
-    } catch (TableUnavailableException failure) {
-      return progress(Stop.FAILED, failure);
-    } finally {
-      isWritten.set(false);
-    }
+  /** Locks the store for a turn, unless another loader is writing to it. */
+  boolean tryLock() {
+    return isWritten.compareAndSet(false, true);
   }
 
-  private Stop read(
-      String topicId, Set<Partition> partitions, Map<Partition, Long> loadEnds, long maxBytes) {
+  void unlock() {
+    isWritten.set(false);
+  }
+
+  /**
+   * Returns what to read, or nothing if the loader is cancelled or has fetched records left. The
+   * first turn clears the store, so the stage must not be processing records during that turn.
+   */
+  Optional<TableClient.Cursor> beginTurn(String topicId, Set<Partition> partitions) {
+    if (isCancelled || fetched != null) {
+      return Optional.empty();
+    }
     if (!hasStarted) {
       store.unload();
       hasStarted = true;
-      client.rewind();
     }
-    if (fetched == null) {
-      if (!(client.read(topicId, partitions) instanceof TableClient.Rows rows)) {
-        return Stop.POSITION_LOST;
-      }
-      fetched = rows;
-      applied = 0;
+    return Optional.of(new TableClient.Cursor(topic, topicId, partitions, positions));
+  }
+
+  /**
+   * Ends a turn with the result of its read.
+   *
+   * @param loadEnds the offsets at which the initial load is complete
+   */
+  Progress apply(TableClient.Read read, Map<Partition, Long> loadEnds, long maxBytes) {
+    if (read instanceof TableClient.ReadFailed failed) {
+      return progress(Stop.FAILED, failed.failure());
     }
+    if (!(read instanceof TableClient.Rows rows)) {
+      return progress(Stop.POSITION_LOST, null);
+    }
+    fetched = rows;
+    applied = 0;
     return applyFetched(loadEnds, maxBytes);
   }
 
-  private Stop applyFetched(Map<Partition, Long> loadEnds, long maxBytes) {
+  /** Ends a turn by applying the fetched records that are left. */
+  Progress applyFetched(Map<Partition, Long> loadEnds, long maxBytes) {
+    if (isCancelled) {
+      return progress(Stop.DONE, null);
+    }
     for (; applied < fetched.records().size(); applied++) {
-      if (!apply(fetched.records().get(applied), maxBytes)) {
-        return Stop.FULL;
+      if (!put(fetched.records().get(applied), maxBytes)) {
+        return progress(Stop.FULL, null);
       }
     }
     positions = fetched.positions();
     var stop = fetched.hasMorePartitions() ? Stop.MORE_PARTITIONS : Stop.DONE;
     fetched = null;
-    if (!store.isLoaded() && EndOffsetCheck.shorter(positions, loadEnds).isEmpty()) {
+    if (!store.isLoaded() && EndOffsetCheck.shorter(offsets(), loadEnds).isEmpty()) {
       store.finishLoad();
     }
-    return stop;
+    return progress(stop, null);
+  }
+
+  private Map<Partition, Long> offsets() {
+    var offsets = new HashMap<Partition, Long>();
+    positions.forEach((partition, position) -> offsets.put(partition, position.offset()));
+    return offsets;
   }
 
   /** Returns false if the record does not fit. */
-  private boolean apply(TableClient.Row record, long maxBytes) {
+  private boolean put(TableClient.Row record, long maxBytes) {
     if (record.key() == null) {
       keylessRecords++;
       return true;
@@ -144,11 +158,11 @@ final class TableLoader {
   private Progress progress(Stop stop, TableUnavailableException failure) {
     if (!hasStarted) {
       // The store still has the rows of the previous loader.
-      return new Progress(stop, positions, Map.of(), false, 0, 0, 0, 0, failure);
+      return new Progress(stop, offsets(), Map.of(), false, 0, 0, 0, 0, failure);
     }
     return new Progress(
         stop,
-        positions,
+        offsets(),
         Map.copyOf(firstKeyedOffsets),
         store.isLoaded(),
         store.rows(),

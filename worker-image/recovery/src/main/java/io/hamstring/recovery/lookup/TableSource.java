@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * @param isWritten a lock that is set while a processing loop writes to the store. When a library
  *     processor is restarted, its old and new loops share the store and can overlap briefly.
+ * @param client shared by all tables of the loop
  */
 public record TableSource(
     LookupTableStore store,

@@ -6,7 +6,6 @@ import io.hamstring.stage.LookupTableStore;
 import io.hamstring.stage.LookupTables;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 
 /** The stores of a stage's lookup tables. The stage receives them before a loop fills them. */
 public final class TableStores {
@@ -28,20 +27,10 @@ public final class TableStores {
     return LookupTables.of(tables.stream().map(Table::store).toList());
   }
 
-  /**
-   * The tables for one loop.
-   *
-   * @param clients creates a client for a topic
-   */
-  public List<TableSource> sources(Function<String, TableClient> clients) {
+  /** The tables for one loop. */
+  public List<TableSource> sources(TableClient client) {
     return tables.stream()
-        .map(
-            table ->
-                new TableSource(
-                    table.store(),
-                    table.isWritten(),
-                    table.settings(),
-                    clients.apply(table.settings().topic())))
+        .map(table -> new TableSource(table.store(), table.isWritten(), table.settings(), client))
         .toList();
   }
 }

@@ -7,6 +7,7 @@ import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.recovery.lookup.TableSource;
+import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedTable;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.LookupTable;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker whose table is written by the stage feed, which reads the output of the stage parse. */
 class FeedersTest {
@@ -215,6 +217,34 @@ class FeedersTest {
     assertThat(scenario.outputs()).isEmpty();
     feeders.failure = null;
     assertThat(finish()).containsExactly("books");
+  }
+
+  /**
+   * A record requires a response for each feeder, and a check and a read of the table. It can also
+   * wait for each of these to finish for earlier records, and for one renewal of the table's check.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {300, 3_000, 8_000})
+  void slowResponsesDelayRecordsInProportionWhileTheFeedersStayBusy(int millis) {
+    scenario.write(0, "other");
+    finish();
+    var response = Duration.ofMillis(millis);
+    scenario.kafka.responseTimes.set(Request.LEADER_OFFSETS, response);
+    int maxDelayInResponses = 16;
+
+    for (int written = 1; written <= 60; written++) {
+      // The feeders never catch up, because they commit each row only after the next one arrives.
+      feeders.commitAll();
+      writeMerchantAndPayment(Integer.toString(written));
+      scenario.runFor(response);
+      assertThat(scenario.outputs().size()).isGreaterThanOrEqualTo(written - maxDelayInResponses);
+    }
+
+    var outputs = scenario.outputs();
+    for (int record = 1; record < outputs.size(); record++) {
+      assertThat(Integer.parseInt(outputs.get(record))).isGreaterThanOrEqualTo(record);
+    }
+    assertThat(topic.loads).isOne();
   }
 
   @Test

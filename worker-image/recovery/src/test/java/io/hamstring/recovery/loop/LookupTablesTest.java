@@ -381,6 +381,21 @@ class LookupTablesTest {
     assertThat(topic.loads).isEqualTo(isLong ? 2 : 1);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {23, 25})
+  void tombstonesAreAssumedToLastADayIfTheSettingsAreUnreadable(int hours) {
+    topic.cleanup = null;
+    startWithOneRow();
+    topic.readableEnd = 1;
+    topic.write(0, "m1", null);
+    scenario.kafka.advanceTime(Duration.ofHours(hours));
+    scenario.runFor(Duration.ofSeconds(1));
+    topic.readableEnd = Long.MAX_VALUE;
+
+    assertThat(process("m1")).isEqualTo("null");
+    assertThat(topic.loads).isEqualTo(hours > 24 ? 2 : 1);
+  }
+
   @Test
   void neitherAnIdleTableNorALongTransactionIsAGap() {
     topic.cleanup = new Cleanup(true, Duration.ZERO);

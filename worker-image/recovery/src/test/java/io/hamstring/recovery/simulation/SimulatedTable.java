@@ -5,7 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.TableClient;
 import io.hamstring.recovery.client.TableClient.Cleanup;
+import io.hamstring.recovery.client.TableClient.Cursor;
+import io.hamstring.recovery.client.TableClient.Position;
+import io.hamstring.recovery.client.TableClient.PositionLost;
+import io.hamstring.recovery.client.TableClient.Read;
+import io.hamstring.recovery.client.TableClient.ReadFailed;
 import io.hamstring.recovery.client.TableClient.Row;
+import io.hamstring.recovery.client.TableClient.Rows;
+import io.hamstring.recovery.client.TableClient.Topic;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -13,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.IntToLongFunction;
@@ -29,6 +35,9 @@ public final class SimulatedTable {
 
   /** What only reads fail with, as when an ACL allows Describe but not Read; or null. */
   public TableUnavailableException readFailure;
+
+  /** What only checks fail with, as when a partition has no leader; or null. */
+  public TableUnavailableException checkFailure;
 
   /** Reads return no records from this offset on, as if they were throttled. */
   public long readableEnd = Long.MAX_VALUE;
@@ -63,9 +72,15 @@ public final class SimulatedTable {
   /** The offsets of each partition's open transaction. */
   private final Map<Integer, List<Integer>> open = new HashMap<>();
 
+  private final String name;
   private int id;
 
   public SimulatedTable(int partitions, long seed) {
+    this(TOPIC, partitions, seed);
+  }
+
+  public SimulatedTable(String name, int partitions, long seed) {
+    this.name = name;
     random = new Random(seed);
     recreate(partitions);
   }
@@ -125,104 +140,99 @@ public final class SimulatedTable {
   }
 
   public TableClient newClient() {
-    return new Client();
+    return new SimulatedTableClient(List.of(this));
   }
 
-  private final class Client implements TableClient {
-    private final Map<Partition, Long> positions = new HashMap<>();
+  String name() {
+    return name;
+  }
 
-    private void requireAvailable(Set<Partition> partitions) {
-      if (failure != null) {
-        throw failure;
-      }
-      if (partitions.size() > logs.size()) {
-        throw TableUnavailableException.unreachable("a partition is unknown");
-      }
-    }
+  private List<Partition> ownOf(Set<Partition> partitions) {
+    return partitions.stream().filter(partition -> partition.topic().equals(name)).toList();
+  }
 
-    private Map<Partition, Long> offsets(Set<Partition> partitions, IntToLongFunction offset) {
-      requireAvailable(partitions);
-      return partitions.stream()
-          .collect(Collectors.toMap(one -> one, one -> offset.applyAsLong(one.number())));
+  private void requireAvailable(Set<Partition> partitions) {
+    if (failure != null) {
+      throw failure;
     }
+    if (ownOf(partitions).size() > logs.size()) {
+      throw TableUnavailableException.unreachable("a partition is unknown");
+    }
+  }
 
-    @Override
-    public Topic describe() {
-      requireAvailable(Set.of());
-      return new Topic("id-" + id, logs.size());
+  private void requireLeaders() {
+    if (checkFailure != null) {
+      throw checkFailure;
     }
+  }
 
-    @Override
-    public Map<Partition, Long> highWatermarks(Set<Partition> partitions) {
-      highWatermarkRequests++;
-      return hidesOpenTransactions
-          ? lastStableOffsets(partitions)
-          : offsets(
-              partitions, number -> staleEnds.getOrDefault(number, (long) logs.get(number).size()));
-    }
+  private Map<Partition, Long> offsets(Set<Partition> partitions, IntToLongFunction offset) {
+    requireAvailable(partitions);
+    requireLeaders();
+    return ownOf(partitions).stream()
+        .collect(Collectors.toMap(one -> one, one -> offset.applyAsLong(one.number())));
+  }
 
-    @Override
-    public Map<Partition, Long> logStartOffsets(Set<Partition> partitions) {
-      return offsets(partitions, number -> logStarts.getOrDefault(number, 0L));
-    }
+  Topic describe() {
+    requireAvailable(Set.of());
+    requireLeaders();
+    return new Topic("id-" + id, logs.size());
+  }
 
-    @Override
-    public Optional<Cleanup> cleanup() {
-      return Optional.ofNullable(cleanup);
-    }
+  Map<Partition, Long> highWatermarks(Set<Partition> partitions) {
+    highWatermarkRequests++;
+    return hidesOpenTransactions
+        ? lastStableOffsets(partitions)
+        : offsets(
+            partitions, number -> staleEnds.getOrDefault(number, (long) logs.get(number).size()));
+  }
 
-    @Override
-    public Map<Partition, Long> lastStableOffsets(Set<Partition> partitions) {
-      return offsets(partitions, SimulatedTable.this::stableEnd);
-    }
+  Map<Partition, Long> logStartOffsets(Set<Partition> partitions) {
+    return offsets(partitions, number -> logStarts.getOrDefault(number, 0L));
+  }
 
-    @Override
-    public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions) {
-      return partitions.stream()
-          .filter(any -> canVerifyEnds)
-          .collect(
-              Collectors.toMap(one -> one, one -> new LogEnd(logs.get(one.number()).size(), -1)));
-    }
+  Map<Partition, Long> lastStableOffsets(Set<Partition> partitions) {
+    return offsets(partitions, this::stableEnd);
+  }
 
-    /** Reads a random number of records from one partition, so that the reader often lags. */
-    @Override
-    public Read read(String topicId, Set<Partition> partitions) {
-      requireAvailable(partitions);
-      if (readFailure != null) {
-        throw readFailure;
-      }
-      var partition = new Partition(TOPIC, random.nextInt(partitions.size()));
-      var log = logs.get(partition.number());
-      long from = positions.getOrDefault(partition, logStarts.getOrDefault(partition.number(), 0L));
-      long to = Math.min(stableEnd(partition.number()), from + random.nextInt(200));
-      boolean isRecreated = !topicId.equals("id-" + id);
-      if (to > from && isRecreated) {
-        return new PositionLost();
-      }
-      // The fetch of a shorter log can still be waiting when a check finds the log's end.
-      to = Math.max(from, Math.min(to, readableEnd));
-      positions.put(partition, to);
-      var records = to == from ? List.<Row>of() : log.subList((int) from, (int) to);
-      return new Rows(
-          records.stream().filter(record -> record != null).toList(),
-          Map.copyOf(positions),
-          logs.size() > partitions.size());
-    }
+  Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions) {
+    return ownOf(partitions).stream()
+        .filter(any -> canVerifyEnds)
+        .collect(
+            Collectors.toMap(one -> one, one -> new LogEnd(logs.get(one.number()).size(), -1)));
+  }
 
-    @Override
-    public void rewind() {
-      loads++;
-      positions.clear();
+  /** Reads a random number of records from one partition, so that the reader often lags. */
+  Read read(Cursor cursor) {
+    try {
+      requireAvailable(cursor.partitions());
+    } catch (TableUnavailableException unavailable) {
+      return new ReadFailed(unavailable);
     }
-
-    @Override
-    public void wakeUp() {
-      // Nothing waits.
+    if (readFailure != null) {
+      // Another table's records can end a read before this topic's error arrives.
+      return random.nextBoolean()
+          ? new ReadFailed(readFailure)
+          : new Rows(List.of(), cursor.positions(), false);
     }
-
-    @Override
-    public void close() {
-      // There are no connections.
+    loads += cursor.positions().isEmpty() ? 1 : 0;
+    var partition = new Partition(name, random.nextInt(cursor.partitions().size()));
+    var log = logs.get(partition.number());
+    var start = new Position(logStarts.getOrDefault(partition.number(), 0L), -1);
+    long from = cursor.positions().getOrDefault(partition, start).offset();
+    long to = Math.min(stableEnd(partition.number()), from + random.nextInt(200));
+    boolean isRecreated = !cursor.topicId().equals("id-" + id);
+    if (to > from && isRecreated) {
+      return new PositionLost();
     }
+    // The fetch of a shorter log can still be waiting when a check finds the log's end.
+    to = Math.max(from, Math.min(to, readableEnd));
+    var positions = new HashMap<>(cursor.positions());
+    positions.put(partition, new Position(to, -1));
+    var records = to == from ? List.<Row>of() : log.subList((int) from, (int) to);
+    return new Rows(
+        records.stream().filter(record -> record != null).toList(),
+        positions,
+        logs.size() > cursor.partitions().size());
   }
 }
