@@ -39,7 +39,8 @@ final class KafkaFeederClient implements FeederClient {
 
   @Override
   public Offsets offsets(Feeder feeder) {
-    var response = admin.groupOffsets(feeder.group(), partitionsOf(feeder));
+    var response =
+        admin.groupOffsets(feeder.group(), partitionsOf(feeder), topic -> topics.get(topic).id());
     var highWatermarks = new HashMap<Partition, Long>();
     var committed = new HashMap<Partition, Long>();
     for (var topic : feeder.inputs()) {

@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.kafka.SharedAdminClient.Session;
 import io.hamstring.recovery.client.FeederClient.Offsets;
 import io.hamstring.recovery.client.TableClient.ByTopic;
@@ -233,8 +234,10 @@ final class TableAdmin {
    * Reads high watermarks and a group's offsets in one round trip, omitting the offsets that the
    * group lacks. It does not require stable offsets, because a busy group has an open transaction
    * almost all the time.
+   *
+   * @param topicIds the current IDs of the partitions' topics
    */
-  ByTopic<Offsets> groupOffsets(String group, Set<Partition> partitions) {
+  ByTopic<Offsets> groupOffsets(String group, Set<Partition> partitions, ByTopic<String> topicIds) {
     var wanted =
         new ListConsumerGroupOffsetsSpec().topicPartitions(KafkaTypeConverter.toKafka(partitions));
     return client.call(
@@ -244,16 +247,45 @@ final class TableAdmin {
                   session, partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
           var committed =
               copyOf(
-                  session
-                      .admin()
-                      .listConsumerGroupOffsets(Map.of(group, wanted))
-                      .partitionsToOffsetAndMetadata(group));
+                      session
+                          .admin()
+                          .listConsumerGroupOffsets(Map.of(group, wanted))
+                          .partitionsToOffsetAndMetadata(group))
+                  .thenCompose(offsets -> ofCurrentTopics(session, offsets, topicIds));
           var both =
               byTopic(
                   ends.keySet(),
                   topic -> ends.get(topic).thenCombine(committed, TableAdmin::offsetsOf));
           return awaitLeaders(session, partitions, both);
         });
+  }
+
+  /**
+   * Omits the offsets of deleted topics, which the group's workers ignore too. An offset that a
+   * mirror has translated also has another topic ID, so a mismatch requires the cluster's ID.
+   */
+  private static CompletableFuture<Map<TopicPartition, OffsetAndMetadata>> ofCurrentTopics(
+      Session session, Map<TopicPartition, OffsetAndMetadata> offsets, ByTopic<String> topicIds) {
+    var mismatches = new HashMap<TopicPartition, OffsetMetadata>();
+    offsets.forEach(
+        (partition, offset) -> {
+          var stored =
+              offset == null ? OffsetMetadata.NONE : OffsetMetadata.parse(offset.metadata());
+          if (stored.isOfAnotherTopic(stored.clusterId(), topicIds.of(partition.topic()))) {
+            mismatches.put(partition, stored);
+          }
+        });
+    if (mismatches.isEmpty()) {
+      return CompletableFuture.completedFuture(offsets);
+    }
+    return copyOf(session.admin().describeCluster().clusterId())
+        .thenApply(
+            cluster -> {
+              mismatches.values().removeIf(stored -> stored.isOfAnotherCluster(cluster));
+              var current = new HashMap<>(offsets);
+              current.keySet().removeAll(mismatches.keySet());
+              return current;
+            });
   }
 
   private static Offsets offsetsOf(

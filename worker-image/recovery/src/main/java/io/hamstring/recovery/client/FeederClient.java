@@ -13,7 +13,8 @@ public interface FeederClient {
   /**
    * The offsets of a feeder's input.
    *
-   * @param committed the group's offsets, or the log start of a partition that has none
+   * @param committed the group's offsets, or the log start of a partition that has none or only one
+   *     of a deleted topic
    */
   record Offsets(Map<Partition, Long> highWatermarks, Map<Partition, Long> committed) {}
 
