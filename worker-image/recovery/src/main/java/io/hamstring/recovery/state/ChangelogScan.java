@@ -45,6 +45,9 @@ final class ChangelogScan {
   private long position;
   private byte[] inputTag;
 
+  /** The lowest log end at which a pass has ended. A stale leader can serve just one pass. */
+  private long lowestEnd;
+
   /** The lowest log end that the current leader has reported during this scan. */
   private long verifiedEnd = Long.MAX_VALUE;
 
@@ -133,6 +136,7 @@ final class ChangelogScan {
   private void beginAt(long offset) {
     latest = new LatestChanges();
     start = offset;
+    lowestEnd = Long.MAX_VALUE;
     inputTag = null;
     beginPass();
   }
@@ -157,6 +161,7 @@ final class ChangelogScan {
   }
 
   private Outcome endPassAt(long end) {
+    lowestEnd = Math.min(lowestEnd, end);
     if (latest.needsAnotherPass()) {
       beginPass();
       return new Postponed();
@@ -189,8 +194,8 @@ final class ChangelogScan {
   }
 
   /**
-   * Returns {@code read} if it reached the log end that the current leader confirmed. Otherwise
-   * returns {@link Unverified}, and the scan starts over in the next turn.
+   * Returns {@code read} if each pass reached the log end that the current leader confirmed.
+   * Otherwise returns {@link Unverified}, and the scan starts over in the next turn.
    *
    * @param verified the verified log end, or null if unknown
    */
@@ -198,12 +203,12 @@ final class ChangelogScan {
     if (verified != null) {
       verifiedEnd = Math.min(verifiedEnd, verified.offset());
     }
-    if (read.tail().end() >= verifiedEnd) {
+    if (lowestEnd >= verifiedEnd) {
       return read;
     }
     topic = null;
     latest = null;
-    return new Unverified(read.tail().end());
+    return new Unverified(lowestEnd);
   }
 
   /** Adds the next record. Returns false if the content cannot fit in memory. */
