@@ -233,7 +233,9 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
    */
   @Override
   public void block(PartitionState partitionState, RecordFailure failure, WaitCause cause) {
-    boolean isAtLimit = cause == null && !partitionState.series.hasRoomFor(1);
+    // The series ends at the committed offset, so the limit does not apply to a look-back.
+    boolean isAtLimit =
+        cause == null && !partitionState.isReplaying() && !partitionState.series.hasRoomFor(1);
     var reason =
         isAtLimit
             ? FailureReport.atLimit(failure, partitions.settings.maxConsecutive())

@@ -138,7 +138,8 @@ public final class PartitionState {
     return lifecycle.progress() == PartitionPhase.RESTORING;
   }
 
-  boolean isReplaying() {
+  /** Whether it processes the look-back that rebuilds the state. */
+  public boolean isReplaying() {
     return lifecycle.progress() == PartitionPhase.REPLAYING;
   }
 

@@ -18,11 +18,13 @@ import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,6 +201,40 @@ class MaxConsecutiveTest {
     scenario.runUntilNoLag();
 
     assertThat(scenario.outputs()).hasSize(9).endsWith("a=7", "a=8", "a=9");
+  }
+
+  @Test
+  void aLookBackThatBlocksDuringATrialIsNotBlamedOnTheLimit() {
+    var timesOut = new AtomicBoolean();
+    var rejecting = StageProcessor.of(this::process);
+    scenario =
+        limited(
+            new StageProcessor<Void>() {
+              @Override
+              public int lookBack() {
+                return 50;
+              }
+
+              @Override
+              public Result<Void> process(Batch batch, Void none) throws Exception {
+                if (timesOut.get()) {
+                  throw new SocketTimeoutException("no response");
+                }
+                return rejecting.process(batch, none);
+              }
+            });
+    write(".rrrr");
+    blockAndStop(4);
+
+    timesOut.set(true);
+    var worker = scenario.start("canary");
+    worker.isOnTrial = true;
+    scenario.runFor(Duration.ofSeconds(30));
+
+    var wait = worker.processingLoop.report().partitions().get(0).waiting();
+    assertThat(wait.offset()).isZero();
+    assertThat(wait.code()).isEqualTo(ProblemCode.BAD_RECORD);
+    assertThat(wait.detail()).contains("no response").doesNotContain("maxConsecutive");
   }
 
   /** {@code JdbcSink.process} stores its offset behind a rejected record if the batch allows it. */
