@@ -123,6 +123,7 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
       sometimesBeginSlowly(shouldStop);
     }
     var lane = enterLane(batch);
+    worker.isAt(batch.records().get(0));
     // A request can be full before the batch ends.
     int taken = random.nextInt(10) == 0 ? 1 + random.nextInt(batch.size()) : batch.size();
     int passed = 0;
@@ -144,7 +145,14 @@ final class SimulatedProgram<S> implements StageProcessor<S> {
     simulation.paths.countIf(
         failure == null && passed < batch.size(), PathCounts.CorePath.CALL_ENDS_BETWEEN_RECORDS);
     var part = new Batch(batch.partition(), batch.records().subList(0, passed), batch.topicId());
-    return process(part, state, failure);
+    return noteFailedRecord(batch, process(part, state, failure));
+  }
+
+  private PartialResult<S> noteFailedRecord(Batch batch, PartialResult<S> result) {
+    if (result.failure() != null) {
+      worker.isAt(batch.records().get(result.records()));
+    }
+    return result;
   }
 
   /** Lets the workload process the records whose calls have succeeded. */

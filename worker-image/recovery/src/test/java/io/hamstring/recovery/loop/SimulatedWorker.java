@@ -16,6 +16,7 @@ import io.hamstring.recovery.runtime.ThreadStack;
 import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedClientFactory;
 import io.hamstring.recovery.simulation.SimulatedKafka;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
 import java.time.Duration;
@@ -100,13 +101,22 @@ final class SimulatedWorker implements LoopContext {
   private final List<Runnable> lookups = new ArrayList<>();
   private final List<TimedCall> timedCalls = new ArrayList<>();
   private final List<LateEvent> lateEvents = new ArrayList<>();
+  private final List<SubmittedCall> interruptedCalls = new ArrayList<>();
   private final int maxCalls;
+  private SubmittedCall currentCall = new SubmittedCall();
   private boolean holdsBack = true;
   private boolean currentBatchIsSlow;
   private Duration currentCallTakes;
   private Runnable currentCallReturns;
   private boolean inLoop;
   private boolean inTransaction;
+
+  /** A call from the moment of its submission, when its deadline starts to run. */
+  private static final class SubmittedCall {
+
+    /** The first record that fails if the call is interrupted; null until the call runs. */
+    private InputRecord record;
+  }
 
   /** A call whose code has run, and that seems to run until a later time. */
   private record TimedCall(long endsAt, Runnable returns, Runnable event) {}
@@ -279,17 +289,44 @@ final class SimulatedWorker implements LoopContext {
 
   @Override
   public Runnable submitBatch(Runnable batch) {
-    batches.add(batch);
+    var call = new SubmittedCall();
+    batches.add(() -> runCall(call, batch));
     turns++;
     if (runningBatches() > maxCalls) {
       throw new SimulationError(incarnation + " runs more than " + maxCalls + " batches");
     }
     long submittedAt = kafka.now();
-    return () -> interrupt(submittedAt);
+    return () -> interrupt(call, submittedAt);
   }
 
-  private void interrupt(long submittedAt) {
+  private void runCall(SubmittedCall call, Runnable batch) {
+    var outer = currentCall;
+    currentCall = call;
+    try {
+      batch.run();
+    } finally {
+      currentCall = outer;
+    }
+  }
+
+  /** Called by a batch with the first record that fails if its call is interrupted. */
+  void isAt(InputRecord record) {
+    currentCall.record = record;
+  }
+
+  /**
+   * Whether a call was interrupted at this record. The call has either hung, or waited for its turn
+   * while the simulation skipped the time that another call hung.
+   */
+  boolean wasInterruptedAt(Partition partition, long offset) {
+    return interruptedCalls.stream()
+        .map(call -> call.record)
+        .anyMatch(at -> at != null && at.partition().equals(partition) && at.offset() == offset);
+  }
+
+  private void interrupt(SubmittedCall interrupted, long submittedAt) {
     interrupts++;
+    interruptedCalls.add(interrupted);
     onInterrupt.accept(Duration.ofNanos(kafka.now() - submittedAt));
     timedCalls.replaceAll(
         call ->

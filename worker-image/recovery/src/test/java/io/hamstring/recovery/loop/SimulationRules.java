@@ -121,7 +121,7 @@ final class SimulationRules {
 
   private boolean isTrue(SimulatedWorker worker, Partition partition, PartitionWait wait) {
     if (wait.cause() == WaitCause.UNDECIDED) {
-      return hasFailed(partition, wait) || simulation.hasHungAt(partition, wait.offset());
+      return hasFailed(partition, wait) || worker.wasInterruptedAt(partition, wait.offset());
     }
     if (EnumSet.range(ProblemCode.POSSIBLE_OUTAGE, ProblemCode.OVERSIZED_BATCH)
         .contains(wait.general())) {

@@ -86,7 +86,6 @@ public final class StageSimulation implements SimulatedStage.Programs {
   /** The worker whose call hangs, or null. */
   private SimulatedWorker hanging;
 
-  private Batch hangingBatch;
   private long hangsSince;
 
   /**
@@ -275,15 +274,8 @@ public final class StageSimulation implements SimulatedStage.Programs {
     }
     mayHang = false;
     hanging = worker;
-    hangingBatch = batch;
     hangsSince = kafka.now();
     return true;
-  }
-
-  boolean hasHungAt(Partition partition, long offset) {
-    return hangingBatch != null
-        && hangingBatch.partition().equals(partition)
-        && hangingBatch.records().get(0).offset() == offset;
   }
 
   private void disturb() {
