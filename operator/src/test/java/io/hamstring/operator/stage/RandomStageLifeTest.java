@@ -368,18 +368,21 @@ class RandomStageLifeTest {
     }
 
     private void mendCluster() {
+      // The operator recognizes an edit by the resource's generation, also after its own outage.
+      var findsEdit = !stage.hasOperator && stage.source == Source.EDIT;
       stage.hasKafka = true;
       stage.hasOperator = true;
       stage.hasTurn = true;
       stage.hasReports = true;
       stage.isSuspended = false;
-      stage.source = Source.SAME_SPEC;
+      stage.source = findsEdit ? Source.EDIT : Source.SAME_SPEC;
       stage.traffic = Traffic.ALL_PARTITIONS;
       stage.quota = Integer.MAX_VALUE;
       stage.waitForNode = Duration.ZERO;
       stage.annotations.clear();
       servedAt = stage.now;
       run(20);
+      stage.source = Source.SAME_SPEC;
       stage.replicas = OptionalInt.of(2);
     }
 
