@@ -48,8 +48,7 @@ final class KafkaTableClient implements TableClient {
     // the input.
     settings.remove("client.rack");
     // Return a fetch as soon as there is a new row or transaction marker. While all tables are
-    // idle,
-    // the broker holds each fetch for a second.
+    // idle, the broker holds each fetch for a second.
     settings.put("fetch.min.bytes", 1);
     settings.put("fetch.max.wait.ms", 1_000);
     settings.put("retry.backoff.ms", 100);
