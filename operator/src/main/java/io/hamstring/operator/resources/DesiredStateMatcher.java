@@ -21,6 +21,9 @@ final class DesiredStateMatcher {
   private static final Set<String> QUANTITIES =
       Set.of("limits", "requests", "sizeLimit", "divisor");
 
+  /** The entries of a ConfigMap, which the server keeps even if they are empty. */
+  private static final String ENTRIES = "data.";
+
   private DesiredStateMatcher() {}
 
   /** The desired fields that {@code actual} does not have; empty if it has all. */
@@ -31,7 +34,7 @@ final class DesiredStateMatcher {
   private static Stream<String> difference(
       JsonNode actual, JsonNode desired, String path, boolean isQuantity) {
     if (isAbsent(actual)) {
-      return isEmpty(desired) ? Stream.empty() : Stream.of(path);
+      return isEmpty(desired) && !path.startsWith(ENTRIES) ? Stream.empty() : Stream.of(path);
     }
     if (desired.isObject()) {
       return desired.properties().stream()

@@ -27,6 +27,9 @@ class DesiredStateMatcherTest {
           {requests: {memory: 1Gi}}                  | {requests: {memory: 1024Mi}}     | true
           {requests: {memory: 1Gi}}                  | {requests: {memory: 1G}}         | false
           {data: {cpu: "1"}}                         | {data: {cpu: 1000m}}             | false
+          {data: {a: x}}                             | {data: {a: x, b: ""}}            | false
+          {data: {a: x, b: ""}}                      | {data: {a: x, b: ""}}            | true
+          {env: [{name: A}]}                         | {env: [{name: A, value: ""}]}    | true
           {periodSeconds: 10}                        | {initialDelaySeconds: 0}         | true
           {}                                         | {initialDelaySeconds: 5}         | false
           {}                                         | {securityContext: {}}            | true
