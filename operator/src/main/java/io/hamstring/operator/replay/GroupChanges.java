@@ -1,7 +1,6 @@
 package io.hamstring.operator.replay;
 
 import io.hamstring.contract.names.ChangelogTopics;
-import io.hamstring.contract.names.Incarnation;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
@@ -73,8 +72,8 @@ public final class GroupChanges {
       var formers = predecessors.getOrDefault(stage.name(), List.of());
       var keepsGroup = formers.stream().anyMatch(former -> former.group().equals(stage.group()));
       for (var former : formers) {
-        if (!keepsGroup && isRenamedWithoutGroup(pipeline, former, stage)) {
-          problems.add(missingGroup(i, pipeline, former, stage));
+        if (!keepsGroup && !former.name().equals(stage.name())) {
+          problems.add(renamedWithOtherGroup(i, pipeline, former, stage));
         } else if (hasOtherAddress(pipeline, former)) {
           moved.put(stage, former);
         } else if (!keepsGroup) {
@@ -143,21 +142,15 @@ public final class GroupChanges {
             stages.stream().map(PipelineStage::group).collect(Collectors.joining(",")));
   }
 
-  private static boolean isRenamedWithoutGroup(
-      Pipeline pipeline, PipelineStage former, PipelineStage stage) {
-    return !former.name().equals(stage.name())
-        && stage
-            .group()
-            .equals(Incarnation.consumerGroup(pipeline.namespace(), pipeline.name(), stage.name()));
-  }
-
-  private static String missingGroup(
+  /** Copied offsets do not help here, because the removed stage runs beside the new one. */
+  private static String renamedWithOtherGroup(
       int index, Pipeline pipeline, PipelineStage former, PipelineStage stage) {
     var shared =
         stage.inputTopics().stream().filter(former.inputTopics()::contains).sorted().toList();
-    return ("spec.stages[%d].group: is missing, and the new stage '%s' reads %s like the removed"
-            + " stage '%s'; set it to %s to continue where that stage stopped. Use the annotation %s=%s"
-            + " only to start from spec.kafka.autoOffsetReset (%s), which can repeat or skip records")
+    return ("spec.stages[%d].group: the new stage '%s' reads %s like the removed stage '%s', but in"
+            + " another group; set it to %s to continue where that stage stopped. Use the annotation"
+            + " %s=%s only to start from that group's offsets or from spec.kafka.autoOffsetReset (%s),"
+            + " which can repeat or skip records")
         .formatted(
             index,
             stage.name(),

@@ -171,6 +171,33 @@ class ReplayAndGroupScenariosTest {
     EVENTUALLY.untilAsserted(() -> assertThat(innerTopics()).hasSize(1));
   }
 
+  @Test
+  void editThatLeavesStateBehindWaitsForAConfirmation() throws Exception {
+    applyChain("one");
+    var inner = new TopicPartition(innerTopics().get(0), 0);
+    var last = "hamstring_security_" + name + "_last";
+    produce(inner.topic());
+    var stateful =
+        new OffsetAndMetadata(
+            7, "cluster=%s of=1 state=1:9:ab".formatted(admin.describeCluster().clusterId().get()));
+    admin.alterConsumerGroupOffsets(last, Map.of(inner, stateful)).all().get();
+    EVENTUALLY.untilAsserted(
+        () ->
+            assertThat(
+                    api.client.getKubernetesSerialization().asJson(api.pipeline(name).getStatus()))
+                .contains("needsChangelog"));
+
+    applyWithLast("two");
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition(name, "SpecValid")).isEqualTo("False SpecInvalid"));
+    assertThat(api.full(name, "SpecValid").message).contains(inner.topic(), "empty state");
+    assertThat(innerTopics()).containsExactly(inner.topic());
+
+    annotate("new-group", last);
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(innerTopics()).anyMatch(one -> one.contains("two" + name)));
+  }
+
   private void apply(String fields, String rest) {
     api.apply(
         name,
@@ -185,12 +212,16 @@ class ReplayAndGroupScenariosTest {
 
   /** Adds a second stage, and waits until it reads a topic with this name. */
   private void applyChain(String topicName) {
+    applyWithLast(topicName);
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(innerTopics()).anyMatch(one -> one.contains(topicName + name)));
+  }
+
+  private void applyWithLast(String topicName) {
     apply(
         "",
         "  - {name: last, type: custom, processor: {className: a.B}, inputs: {stages: [first]}, topicName: %s}"
             .formatted(topicName + name));
-    EVENTUALLY.untilAsserted(
-        () -> assertThat(innerTopics()).anyMatch(one -> one.contains(topicName + name)));
   }
 
   private void annotate(String key, String value) {

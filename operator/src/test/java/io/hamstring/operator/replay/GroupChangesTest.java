@@ -23,9 +23,9 @@ class GroupChangesTest extends ReplayScenario {
   private Map<String, String> annotations = Map.of();
   private KnownStageState known = new KnownStageState(true, Set.of(FIRST, SECOND), false);
 
-  @ParameterizedTest
-  @ValueSource(strings = {"name: a, group: new", "name: renamed, group: new"})
-  void groupWithoutOffsetsNeedsAConfirmationThatNamesIt(String stage) {
+  @Test
+  void groupWithoutOffsetsNeedsAConfirmationThatNamesIt() {
+    var stage = "name: a, group: new";
     annotations = Map.of(PipelineAnnotations.NEW_GROUP, "earlier");
     assertThat(problemsOf(stage))
         .singleElement()
@@ -46,7 +46,21 @@ class GroupChangesTest extends ReplayScenario {
   @Test
   void defaultGroupIsAnotherGroupToo() {
     assertThat(problemsOf("name: a")).singleElement().asString().contains("has no offset");
-    assertThat(problemsOf("name: renamed")).singleElement().asString().contains("is missing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"name: renamed", "name: renamed, group: new"})
+  void renamedStageKeepsItsGroupEvenIfTheOffsetsAreCopied(String stage) {
+    newGroup.offsets.putAll(group.offsets);
+    var other = pipelineWith(stage).stages().get(0).group();
+
+    assertThat(problemsOf(stage))
+        .singleElement()
+        .asString()
+        .contains("spec.stages[0].group", "set it to old", "hamstring.io/new-group=" + other);
+
+    annotations = Map.of(PipelineAnnotations.NEW_GROUP, other);
+    assertThat(problemsOf(stage)).isEmpty();
   }
 
   @Test

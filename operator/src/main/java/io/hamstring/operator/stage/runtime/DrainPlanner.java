@@ -96,7 +96,8 @@ public final class DrainPlanner {
 
   /**
    * Adds removed stages and former topics that still have records. A stage that would read records
-   * again in another consumer group or Kafka cluster is a problem of the spec.
+   * again in another consumer group or Kafka cluster, or would leave its state behind, is a problem
+   * of the spec.
    */
   public SpecResolution complete(HamstringPipeline resource, SpecResolution resolved) {
     if (resolved.pipeline().isEmpty()) {
@@ -104,17 +105,26 @@ public final class DrainPlanner {
     }
     var pipeline = resolved.pipeline().get();
     var running = runningOf(resource, pipeline);
-    var problems =
-        groupChanges.problemsOf(
-            pipeline,
-            predecessors(pipeline, running),
-            former -> pastOf(pipeline, former),
-            annotationsOf(resource));
+    var problems = problemsOf(pipeline, running, annotationsOf(resource));
     var warnings = new ArrayList<>(resolved.specWarnings());
     Consumer<String> warn = text -> warnings.add(SpecProblem.ofPipeline(text));
     return problems.isEmpty()
         ? SpecResolution.of(withFormerTopics(resource, pipeline, running, warn), warnings)
         : SpecResolution.invalid(problems.stream().map(SpecProblem::ofPipeline).toList(), warnings);
+  }
+
+  private List<String> problemsOf(
+      Pipeline pipeline, Running running, PipelineAnnotations annotations) {
+    Function<PipelineStage, KnownStageState> pasts = former -> pastOf(pipeline, former);
+    var stages = running.deployments().values().stream().flatMap(one -> stageOf(one).stream());
+    var moved =
+        new MovedInputs(pipeline, stages.toList(), former -> pasts.apply(former).needsChangelog());
+    return Stream.concat(
+            groupChanges
+                .problemsOf(pipeline, predecessors(pipeline, running), pasts, annotations)
+                .stream(),
+            moved.problems(annotations).stream())
+        .toList();
   }
 
   /** Adds removed stages and former topics to a pipeline that was applied before. */
