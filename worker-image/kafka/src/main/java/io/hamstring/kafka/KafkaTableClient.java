@@ -67,7 +67,7 @@ final class KafkaTableClient implements TableClient {
   }
 
   private TableUnavailableException classify(RuntimeException failure) {
-    if (failure instanceof TableAdmin.LeaderUnknownException) {
+    if (failure instanceof LeaderTracker.LeaderUnknownException) {
       return TableUnavailableException.unreachable(failure.getMessage());
     }
     if (KafkaErrorClassifier.isMissingOrForbiddenTopic(failure)) {

@@ -1,5 +1,9 @@
 package io.hamstring.kafka;
 
+import static io.hamstring.kafka.AdminFutures.allOf;
+import static io.hamstring.kafka.AdminFutures.byTopic;
+import static io.hamstring.kafka.AdminFutures.copyOf;
+
 import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.kafka.SharedAdminClient.Session;
 import io.hamstring.recovery.client.FeederClient.Offsets;
@@ -8,27 +12,22 @@ import io.hamstring.recovery.client.TableClient.Cleanup;
 import io.hamstring.recovery.client.TableClient.Topic;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -37,29 +36,16 @@ import org.apache.kafka.common.config.TopicConfig;
 /**
  * Requests the metadata, settings and offsets of lookup tables and their feeders. The result for a
  * failed topic throws a {@link KafkaException}. Thread-safe.
- *
- * <p>The Kafka clients wait for a silent leader until their request timeout, even if another broker
- * has been elected. This class therefore watches the metadata while a response is late, and
- * replaces the clients when a leader has departed.
  */
 final class TableAdmin {
 
-  private final AdminTimeouts timeouts = new AdminTimeouts();
   private final SharedAdminClient client;
-  private final Map<Partition, Node> leaders = new ConcurrentHashMap<>();
-  private volatile Consumer<Map<Partition, Node>> onNewLeaders = successors -> {};
-
-  /** The metadata names no leader for a partition. */
-  static final class LeaderUnknownException extends KafkaException {
-    private static final long serialVersionUID = 1L;
-
-    private LeaderUnknownException(String message) {
-      super(message);
-    }
-  }
+  private final LeaderTracker leaders;
 
   TableAdmin(Supplier<ClientProperties> properties) {
+    var timeouts = new AdminTimeouts();
     client = new SharedAdminClient(() -> settings(properties.get()), timeouts);
+    leaders = new LeaderTracker(client, timeouts);
   }
 
   private static Map<String, Object> settings(ClientProperties properties) {
@@ -76,110 +62,30 @@ final class TableAdmin {
 
   /** Sets the listener for the successors of departed leaders. Any thread can call it. */
   void onNewLeaders(Consumer<Map<Partition, Node>> listener) {
-    onNewLeaders = listener;
+    leaders.onNewLeaders(listener);
   }
 
   /** Fails for a topic with a partition that has no leader. */
   ByTopic<Topic> describe(Set<String> topics) {
     return client.call(
         session -> {
-          var descriptions = describe(session, topics, new CompletableFuture<>());
+          var descriptions = leaders.describe(session, topics, new CompletableFuture<>());
           return byTopic(
-              topics, topic -> descriptions.get(topic).thenApply(TableAdmin::withLeaders));
+              topics, topic -> descriptions.get(topic).thenApply(LeaderTracker::withLeaders));
         });
   }
 
   ByTopic<String> topicIds(Set<String> topics) {
-    var descriptions = client.call(session -> describe(session, topics, new CompletableFuture<>()));
-    return topic -> descriptions.of(topic).topicId().toString();
-  }
-
-  /** Waits for the metadata until {@code cancellation} completes, and follows its leaders. */
-  private Map<String, CompletableFuture<TopicDescription>> describe(
-      Session session, Set<String> topics, CompletableFuture<?> cancellation) {
     var descriptions =
-        askAnyBroker(
-            session,
-            cancellation,
-            () -> {
-              var responses = session.admin().describeTopics(topics).topicNameValues();
-              return byTopic(topics, topic -> copyOf(responses.get(topic)));
-            });
-    followLeaders(
-        descriptions.values().stream()
-            .filter(TableAdmin::hasSucceeded)
-            .map(CompletableFuture::join)
-            .toList());
-    return descriptions;
-  }
-
-  /** A repeated request goes to another broker, because the client prefers an idle connection. */
-  private <T> Map<String, CompletableFuture<T>> askAnyBroker(
-      Session session,
-      CompletableFuture<?> cancellation,
-      Supplier<Map<String, CompletableFuture<T>>> request) {
-    long firstSentAt = System.nanoTime();
-    var first = request.get();
-    var firstEnded = allOf(first.values());
-    if (session.endsWithin(timeouts.patience(), firstEnded, cancellation)) {
-      return timed(first, firstSentAt);
-    }
-    long secondSentAt = System.nanoTime();
-    var second = request.get();
-    session.awaitAny(firstEnded, allOf(second.values()), cancellation);
-    return firstEnded.isDone() ? timed(first, firstSentAt) : timed(second, secondSentAt);
-  }
-
-  private <T> Map<String, CompletableFuture<T>> timed(
-      Map<String, CompletableFuture<T>> responses, long sentAt) {
-    if (responses.values().stream().anyMatch(TableAdmin::hasSucceeded)) {
-      timeouts.described(System.nanoTime() - sentAt);
-    }
-    return responses;
-  }
-
-  /**
-   * Replaces the clients if a leader has left the in-sync replicas. A former leader that is still
-   * in sync responds, and redirects the clients itself.
-   */
-  private void followLeaders(List<TopicDescription> descriptions) {
-    var successors = new HashMap<Partition, Node>();
-    for (var description : descriptions) {
-      for (var info : description.partitions()) {
-        if (isKnown(info.leader())) {
-          var partition = new Partition(description.name(), info.partition());
-          var former = leaders.put(partition, info.leader());
-          if (former != null && !former.equals(info.leader()) && !info.isr().contains(former)) {
-            successors.put(partition, info.leader());
-          }
-        }
-      }
-    }
-    if (!successors.isEmpty()) {
-      onNewLeaders.accept(successors);
-      client.replace(successors.values().stream().distinct().toList());
-    }
-  }
-
-  private static boolean isKnown(Node leader) {
-    return leader != null && !leader.isEmpty();
-  }
-
-  private static Topic withLeaders(TopicDescription description) {
-    for (var partition : description.partitions()) {
-      if (!isKnown(partition.leader())) {
-        throw new LeaderUnknownException(
-            new Partition(description.name(), partition.partition()) + " has no leader");
-      }
-    }
-    return new Topic(description.topicId().toString(), description.partitions().size());
+        client.call(session -> leaders.describe(session, topics, new CompletableFuture<>()));
+    return topic -> descriptions.of(topic).topicId().toString();
   }
 
   /** Empty if the brokers refuse the request or omit a setting. A timeout is a failure. */
   ByTopic<Optional<Cleanup>> cleanup(Set<String> topics) {
     return client.call(
         session ->
-            askAnyBroker(
+            leaders.askAnyBroker(
                 session, new CompletableFuture<>(), () -> requestCleanup(session, topics)));
   }
 
@@ -227,7 +133,7 @@ final class TableAdmin {
       Set<Partition> partitions, OffsetSpec spec, IsolationLevel isolation) {
     return client.call(
         session ->
-            awaitLeaders(session, partitions, listOffsets(session, partitions, spec, isolation)));
+            leaders.await(session, partitions, listOffsets(session, partitions, spec, isolation)));
   }
 
   /**
@@ -256,7 +162,7 @@ final class TableAdmin {
               byTopic(
                   ends.keySet(),
                   topic -> ends.get(topic).thenCombine(committed, TableAdmin::offsetsOf));
-          return awaitLeaders(session, partitions, both);
+          return leaders.await(session, partitions, both);
         });
   }
 
@@ -320,54 +226,6 @@ final class TableAdmin {
                       results.keySet().stream()
                           .collect(Collectors.toMap(one -> one, one -> results.get(one).join())));
         });
-  }
-
-  /**
-   * Waits for responses from the leaders. While they are late, it fails the topics that are missing
-   * or lack a leader. The admin client would not report either cause, but retry until it times out.
-   */
-  private <T> Map<String, CompletableFuture<T>> awaitLeaders(
-      Session session, Set<Partition> partitions, Map<String, CompletableFuture<T>> responses) {
-    var ended = allOf(responses.values());
-    while (!session.endsWithin(timeouts.patience(), ended)) {
-      describe(session, responses.keySet(), ended)
-          .forEach(
-              (topic, description) ->
-                  description
-                      .thenAccept(described -> requirePartitions(described, partitions))
-                      .exceptionally(
-                          failure -> {
-                            responses.get(topic).completeExceptionally(failure);
-                            return null;
-                          }));
-    }
-    return responses;
-  }
-
-  private static void requirePartitions(TopicDescription description, Set<Partition> partitions) {
-    if (partitions.contains(
-        new Partition(description.name(), withLeaders(description).partitions()))) {
-      throw new LeaderUnknownException(
-          "a broker does not know all partitions of " + description.name());
-    }
-  }
-
-  private static <T> Map<String, T> byTopic(Set<String> topics, Function<String, T> value) {
-    return topics.stream().collect(Collectors.toMap(Function.identity(), value));
-  }
-
-  /** A copy that can be completed, unlike the client's own futures and their dependents. */
-  private static <T> CompletableFuture<T> copyOf(KafkaFuture<T> response) {
-    var original = response.toCompletionStage().toCompletableFuture();
-    return CompletableFuture.allOf(original).thenApply(done -> original.join());
-  }
-
-  private static CompletableFuture<Void> allOf(Collection<? extends CompletableFuture<?>> futures) {
-    return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new));
-  }
-
-  private static boolean hasSucceeded(CompletableFuture<?> response) {
-    return response.isDone() && !response.isCompletedExceptionally();
   }
 
   /** Discards the leaders that the admin client has cached. */

@@ -61,6 +61,7 @@ class ArchitectureTest {
                       PartitionHandover.class,
                       ChangelogAdmin.class,
                       TableAdmin.class,
+                      LeaderTracker.class,
                       SharedAdminClient.class,
                       DatabaseResume.class,
                       ClientProperties.class)))
