@@ -149,7 +149,7 @@ public final class GroupChanges {
         stage.inputTopics().stream().filter(former.inputTopics()::contains).sorted().toList();
     return ("spec.stages[%d].group: the new stage '%s' reads %s like the removed stage '%s', but in"
             + " another group; set it to %s to continue where that stage stopped. Use the annotation"
-            + " %s=%s only to start from that group's offsets or from spec.kafka.autoOffsetReset (%s),"
+            + " %s=%s only to start from spec.kafka.autoOffsetReset (%s) or that group's offsets,"
             + " which can repeat or skip records")
         .formatted(
             index,

@@ -190,7 +190,8 @@ class ReplayAndGroupScenariosTest {
     applyWithLast("two");
     EVENTUALLY.untilAsserted(
         () -> assertThat(api.condition(name, "SpecValid")).isEqualTo("False SpecInvalid"));
-    assertThat(api.full(name, "SpecValid").message).contains(inner.topic(), "empty state");
+    assertThat(api.full(name, "SpecValid").message)
+        .contains(inner.topic(), "the state of stage 'last'");
     assertThat(innerTopics()).containsExactly(inner.topic());
 
     annotate("new-group", last);

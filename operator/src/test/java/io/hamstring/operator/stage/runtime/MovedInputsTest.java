@@ -17,6 +17,7 @@ class MovedInputsTest {
   private static final String PARSE = stage("name: parse, inputs: {topics: [in]}", "Parse");
   private static final String TOTALS = totals("name: totals, group: totals");
 
+  private Pipeline running = pipeline("", PARSE, TOTALS);
   private boolean hasState = true;
   private Map<String, String> annotations = Map.of();
 
@@ -36,7 +37,7 @@ class MovedInputsTest {
         .asString()
         .contains(
             "spec.stages[1]",
-            "empty state",
+            "the state of stage 'totals'",
             "pipeline-custom_to_custom-totals",
             "hamstring.io/new-group=" + group);
 
@@ -74,6 +75,32 @@ class MovedInputsTest {
   }
 
   @Test
+  void insertedOrRemovedStageRebuildsNothing() {
+    var middle = stage("name: middle, inputs: {stages: [parse]}", "Forward");
+    var behind = TOTALS.replace("[parse]", "[middle]");
+    var moved = behind.replace("group: totals", "group: totals, topicName: other");
+
+    assertThat(problemsOf(pipeline("", PARSE, middle, behind))).as("the topic stays").isEmpty();
+    assertThat(problemsOf(pipeline("", PARSE, middle, moved))).hasSize(1);
+    running = pipeline("", PARSE, middle, moved);
+    assertThat(problemsOf(pipeline("", PARSE, TOTALS))).hasSize(1);
+  }
+
+  @Test
+  void printedAnnotationConfirmsAllStatefulStages() {
+    var second = totals("name: totals2, group: second");
+    running = pipeline("", PARSE, TOTALS, second);
+    var edited = pipeline("shop.", PARSE, TOTALS, second);
+
+    for (var confirmed : List.of("", "totals", "second")) {
+      annotations = Map.of(PipelineAnnotations.NEW_GROUP, confirmed);
+      assertThat(problemsOf(edited)).isNotEmpty().allMatch(text -> text.contains("=totals,second"));
+    }
+    annotations = Map.of(PipelineAnnotations.NEW_GROUP, "totals,second");
+    assertThat(problemsOf(edited)).isEmpty();
+  }
+
+  @Test
   void otherStagesCanJoinOrReplaceTheStatefulOne() {
     var other = stage("name: export, inputs: {stages: [parse]}", "Export");
 
@@ -83,9 +110,7 @@ class MovedInputsTest {
 
   private List<String> problemsOf(Pipeline edited) {
     return new MovedInputs(
-            edited,
-            pipeline("", PARSE, TOTALS).stages(),
-            former -> hasState && former.name().equals("totals"))
+            edited, running.stages(), former -> hasState && former.name().startsWith("totals"))
         .problems(PipelineAnnotations.of(annotations));
   }
 
