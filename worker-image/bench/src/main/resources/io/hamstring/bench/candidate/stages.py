@@ -8,7 +8,8 @@ import os
 import sys
 import time
 
-from sidecar import Output, Record, Stage, answer, serve, tables
+import sidecar
+from sidecar import Output, Record, Stage, answer, serve
 
 XOR: bytes = bytes(byte ^ 0x5A for byte in range(256))
 ROWS: int = int(os.environ.get("BENCH_ROWS", "0"))
@@ -35,7 +36,7 @@ def merchant_of(order: Record) -> str:
 
 
 def from_table(record: Record, output: Output) -> None:
-    record.value["category"] = tables["table"].get_text(merchant_of(record))
+    record.value["category"] = sidecar.tables["table"].get_text(merchant_of(record))
     output.send(record.key, record.value)
 
 
