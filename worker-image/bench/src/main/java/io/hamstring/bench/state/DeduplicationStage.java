@@ -81,6 +81,7 @@ final class DeduplicationStage {
           record ->
               producer.send(new ProducerRecord<>(copy.changelog, record.key(), record.value())));
     }
+    kafka.setOffset(copy.name, new TopicPartition(copy.name, 0), 0);
     return copy;
   }
 

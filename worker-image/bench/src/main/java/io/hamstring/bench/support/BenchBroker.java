@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
@@ -123,6 +124,12 @@ public final class BenchBroker implements AutoCloseable {
             (partition, committed) ->
                 offsets.put(partition, committed == null ? 0 : committed.offset()));
     return offsets;
+  }
+
+  /** Sets an offset of a group without members, as Kafka's tools do. */
+  public void setOffset(String group, TopicPartition partition, long offset) {
+    var offsets = Map.of(partition, new OffsetAndMetadata(offset));
+    join(admin.alterConsumerGroupOffsets(group, offsets).all());
   }
 
   /**
