@@ -125,7 +125,7 @@ enum Mutant {
       new Edit("partition/StateCheckpoint", "replayLimitsOf(earlier)", "replayLimits")),
   A_HANDOVER_FORGETS_AN_OPEN_DECISION(
       StateRestoreTest.class,
-      "handoverDuringARestoreKeepsTheNoteThatThereWasNoOffset",
+      "handoverBeforeTheFirstReadKeepsTheNoteThatThereWasNoOffset",
       new Edit("partition/StateCheckpoint", "isInDoubt |= found.offset() < 0;", "")),
   A_REPEATED_RECORD_ERASES_A_PROOF(
       OutageEvidenceTest.class,

@@ -116,6 +116,25 @@ class StateRestoreTest extends StateScenario {
   }
 
   @Test
+  void handoverBeforeTheFirstReadKeepsTheNoteThatThereWasNoOffset() {
+    start(0);
+    worker.restoresHang = true;
+    scenario.runFor(Duration.ofSeconds(5));
+    // The read of the second partition cannot begin until that of the first has ended.
+    var second = Scenario.partition(1);
+    scenario.kafka.setOffset(
+        second, new CommittedOffset(Position.at(0), "owner=earlier state=none"));
+    addSecondPartition();
+    scenario.runFor(Duration.ofSeconds(5));
+
+    stop();
+
+    assertThat(scenario.kafka.offset(second).orElseThrow().metadata())
+        .doesNotContain("owner=earlier")
+        .contains("state=none");
+  }
+
+  @Test
   void changelogThatIsRecreatedDuringARestoreIsReadFromItsBeginning() {
     start(0);
     process(numbered("key", 300).toArray(String[]::new));
