@@ -708,7 +708,7 @@ def _failure_fields(failure: Exception) -> dict[str, Any]:
     A long traceback is truncated at the start, because the end shows where the failure occurred.
     """
     cause, reason = _describe(failure)
-    fields: dict[str, Any] = {"cause": cause, "reason": reason[:_MAX_MESSAGE]}
+    fields: dict[str, Any] = {"cause": cause, "reason": _truncated(reason, _MAX_MESSAGE)}
     if code := _code(failure):
         fields["code"] = code
     if cause == "failed":
@@ -716,7 +716,7 @@ def _failure_fields(failure: Exception) -> dict[str, Any]:
         module = "" if kind.__module__ in ("builtins", "__main__") else f"{kind.__module__}."
         parts = traceback.format_exception(kind, failure, failure.__traceback__)
         fields["exception"] = module + kind.__qualname__
-        fields["stackTrace"] = "\n".join(part[:_MAX_MESSAGE].rstrip() for part in parts)[-_MAX_TRACEBACK:]
+        fields["stackTrace"] = "\n".join(_truncated(part.rstrip(), _MAX_MESSAGE) for part in parts)[-_MAX_TRACEBACK:]
         fields["location"] = _location(failure)
         status = _service_status(failure)
         if status is not None:
@@ -731,12 +731,17 @@ def _print_once(_exception: str, _location: str) -> None:
 
 
 def _log_exception() -> None:
-    """Logs the current exception. Its message can quote a record, so line breaks and control characters are escaped."""
+    """Logs the current exception. Its message can quote a record, so it is truncated and escaped."""
     lines = []
     for part in traceback.format_exception(*sys.exc_info()):
-        text = part.removesuffix("\n")
+        text = _truncated(part.removesuffix("\n"), _MAX_TRACEBACK)
         lines += [text] if _EXCEPTION_MESSAGE.match(text) else text.split("\n")
     print("".join(_printable(line) + "\n" for line in lines), end="", file=sys.stderr, flush=True)
+
+
+def _truncated(text: str, limit: int) -> str:
+    marker = " [truncated]"
+    return text if len(text) <= limit else text[: limit - len(marker)] + marker
 
 
 def _printable(text: str) -> str:

@@ -71,6 +71,22 @@ class PythonLogTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {PER_RECORD, PER_BATCH})
+  void aMessageThatQuotesALargeRecordIsVisiblyTruncated(String call) throws Exception {
+    var code = "raise RuntimeError('x' * 300_000) from OSError('y\\n' * 150_000)";
+    try (var python = start(call);
+        var stage = python.rejectingDataErrors()) {
+      var failure = stage.processUntilStopped(batchAt(0, code), null, () -> false).failure();
+
+      assertThat(failure).hasMessageContaining("xxx [truncated]");
+      assertThat(python.log().length()).isLessThan(30_000);
+      assertThat(python.log())
+          .containsSubsequence(
+              "OSError: y\\ny", "stage.py\", line 3", "RuntimeError: xxx", "xxx [truncated]\n");
+    }
+  }
+
   private PythonStage start(String call) throws IOException {
     var script = "import asyncio, sys\nfrom sidecar import serve, serve_batches\n" + call;
     return new PythonStage(folder, PythonStage.GENERATED, script).start();
