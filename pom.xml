@@ -47,7 +47,7 @@
   <properties>
     <!-- The version of all modules. -->
     <revision>0.7.0</revision>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- More than the machine's CPU cores in modules whose tests mostly wait for brokers. -->
@@ -60,25 +60,28 @@
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <cel.version>0.14.0</cel.version>
+    <!-- Not every Maven mirror has all modules of later versions. -->
+    <cel.version>0.15.0</cel.version>
+    <!-- Version 8 uses Jackson 3, and the operator framework requires Jackson 2. -->
     <fabric8.version>7.9.0</fabric8.version>
     <!-- Not every Maven mirror has later versions, and this one works with the client above. -->
     <kube-api-test.version>7.6.1</kube-api-test.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <guava.version>33.7.2-jre</guava.version>
+    <!-- Spotless cannot run 1.37, and version 2 has another style. -->
+    <google-java-format.version>1.36.1</google-java-format.version>
+    <guava.version>33.8.0-jre</guava.version>
     <helm-java.version>0.0.21</helm-java.version>
-    <jackson.version>2.21.10</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <josdk.version>5.2.3</josdk.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.16.10</micrometer.version>
-    <onnxruntime.version>1.23.2</onnxruntime.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <onnxruntime.version>1.32.0</onnxruntime.version>
     <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
-    <opentelemetry-api.version>1.66.0</opentelemetry-api.version>
+    <opentelemetry-api.version>1.69.1</opentelemetry-api.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>
@@ -139,12 +142,12 @@
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.11.4</version>
+        <version>1.17.1</version>
       </dependency>
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
+        <version>1.1.10.13</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -175,7 +178,7 @@
       <dependency>
         <groupId>com.zaxxer</groupId>
         <artifactId>HikariCP</artifactId>
-        <version>7.0.2</version>
+        <version>7.1.0</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>
@@ -197,24 +200,24 @@
       <dependency>
         <groupId>org.mariadb.jdbc</groupId>
         <artifactId>mariadb-java-client</artifactId>
-        <version>3.5.11</version>
+        <version>4.0.0</version>
       </dependency>
       <!-- A second SQL dialect, for the tests that need only a JDK. -->
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
-        <version>2.3.232</version>
+        <version>2.6.260</version>
       </dependency>
       <!-- In the package, worker and operator share their jars, so both need the same version of these three. -->
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.50.0</version>
+        <version>2.54.0</version>
       </dependency>
       <dependency>
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
-        <version>2.6</version>
+        <version>2.7</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -295,7 +298,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -309,7 +312,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <!-- Test classes run at the same time, each in its own JVM. -->
@@ -328,13 +331,13 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <!-- The modules that are published as libraries use these two. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -372,27 +375,27 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>io.fabric8</groupId>
@@ -429,7 +432,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -450,6 +453,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <!-- 3.2.0 prints a warning for each property of the build, in every module. -->
         <version>3.1.0</version>
         <executions>
           <execution>
@@ -477,7 +481,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>build-environment</id>
@@ -487,11 +491,11 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9.6,)</version>
+                  <version>[3.10,)</version>
                   <message>Build with ./mvnw: it brings the Maven that this build is tested with.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requirePluginVersions />
                 <reactorModuleConvergence />
@@ -514,7 +518,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <googleJavaFormat>
@@ -612,16 +616,6 @@
         <excludedGroups />
       </properties>
     </profile>
-    <!-- The formatter uses the compiler's internals, and no version of it runs on both JDK 17 and JDK 25. -->
-    <profile>
-      <id>jdk-25</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <google-java-format.version>1.30.0</google-java-format.version>
-      </properties>
-    </profile>
     <!-- Makes the images of worker, operator, broker and local run, as tarballs: hamstring-*-image.tar in target. -->
     <profile>
       <id>image</id>
@@ -670,7 +664,7 @@
             <plugin>
               <groupId>org.codehaus.mojo</groupId>
               <artifactId>exec-maven-plugin</artifactId>
-              <version>3.5.1</version>
+              <version>3.8.1</version>
               <executions>
                 <execution>
                   <id>image-stage</id>
@@ -702,7 +696,7 @@
             <plugin>
               <groupId>com.google.cloud.tools</groupId>
               <artifactId>jib-maven-plugin</artifactId>
-              <version>3.5.2</version>
+              <version>3.5.4</version>
               <configuration>
                 <from>
                   <image>${hamstring.image.from}</image>
@@ -801,7 +795,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- -Pimage -Dhamstring.image.jre=eclipse-temurin:17-jre builds on that image, and copies nothing from this machine. -->
+    <!-- -Pimage -Dhamstring.image.jre=eclipse-temurin:25-jre builds on that image, and copies nothing from this machine. -->
     <profile>
       <id>image-jre</id>
       <activation>

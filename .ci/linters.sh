@@ -17,7 +17,7 @@ install_linters() {
 }
 
 # checks/package-lock.json pins ESLint and its dependencies, which require a newer Node.js than some distributions have.
-node_version=22.22.3
+node_version=26.10.0
 eslint=$PWD/target/eslint-$node_version-$(cksum <.ci/checks/package-lock.json | cut -d' ' -f1)
 
 install_eslint() {

@@ -19,8 +19,12 @@ updates:
       # Tests name old clients on purpose. A new release of Kafka needs its own cases in the tests of compatibility.
       - dependency-name: "org.apache.kafka:*"
         update-types: [version-update:semver-major, version-update:semver-minor]
-      # Later versions do not run on JDK 17.
+      # Its version 2 has another style.
       - dependency-name: com.google.googlejavaformat:google-java-format
+        update-types: [version-update:semver-major]
+      # Its version 8 needs Jackson 3, and the operator framework has Jackson 2.
+      - dependency-name: "io.fabric8:*"
+        update-types: [version-update:semver-major]
       # The broker is built for SLF4J 1.7, and our own code for 2.
       - dependency-name: "org.slf4j:*"
         update-types: [version-update:semver-major]
@@ -34,9 +38,6 @@ updates:
     groups: {samples: {patterns: ["*"], update-types: [minor, patch]}}
     ignore:
       - dependency-name: "io.hamstring:*"
-      # Later versions do not run on JDK 17.
-      - dependency-name: com.puppycrawl.tools:checkstyle
-        update-types: [version-update:semver-major]
   - package-ecosystem: npm
     directory: /.ci/checks
     schedule: {interval: weekly}

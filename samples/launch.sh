@@ -27,7 +27,7 @@ done
 case $(locale charmap 2>/dev/null) in ANSI_X3.4-1968 | US-ASCII | ASCII) export LC_ALL=C.UTF-8 ;; esac
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 17 or newer, or set JAVA_HOME"
+command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 25 or newer, or set JAVA_HOME"
 
 modules="$module crds operator operator/convert operator/cli worker-image/contract worker-image/stage-api worker-image/recovery worker-image/broker worker-image/kafka
   worker-image/stage-support worker-image/dns-traffic worker-image/dns-stages worker-image/clickhouse-sink worker-image/jdbc
@@ -46,7 +46,7 @@ up_to_date() {
 
 build() {
   command -v "${JAVA_HOME:+$JAVA_HOME/bin/}javac" >/dev/null 2>&1 ||
-    fail "no javac found; building needs a JDK 17 or newer"
+    fail "no javac found; building needs a JDK 25 or newer"
   echo "Building (the first time this fetches what is needed; it takes some minutes) …" >&2
   mkdir -p "$target"
   : >"$stamp.new"
@@ -59,7 +59,8 @@ up_to_date || build
 
 # launch MAIN [ARGUMENT]...
 launch() {
-  exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dfile.encoding=UTF-8 \
+  exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     -Dsun.net.httpserver.nodelay=true -Dlogback.configurationFile=logback-local-run.xml \
     -cp "$target/classes:$(cat "$run_path")" "$@"
 }

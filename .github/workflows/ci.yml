@@ -14,7 +14,7 @@ jobs:
         # The last release is built from the history.
         with: {fetch-depth: 0}
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: mamba-org/setup-micromamba@v3
       # Without it, Chromium's sandbox does not start, and the tests of the status page need it.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -23,12 +23,3 @@ jobs:
         # A job that times out is cancelled.
         if: failure() || cancelled()
         with: {name: logs, path: target/ci}
-  newest-jdk:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 25, cache: maven}
-      - run: ./mvnw -B -Pquick test
-      - run: ./mvnw -B verify

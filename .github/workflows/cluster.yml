@@ -11,7 +11,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - run: ./mvnw -B -ntp -Pimage -DskipTests package
       # The runner has kind, kubectl and Helm.
       - run: kind create cluster --wait 3m

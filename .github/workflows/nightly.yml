@@ -35,7 +35,7 @@ jobs:
         # The last release is built from the history.
         with: {fetch-depth: 0}
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: mamba-org/setup-micromamba@v3
       # Without it, Chromium's sandbox does not start, and the tests of the status page need it.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

@@ -41,7 +41,7 @@ jobs:
           image=$(.ci/release-images --pin "$BASE_IMAGE")
           echo "image=$image" >>"$GITHUB_OUTPUT"
         env:
-          BASE_IMAGE: ${{ vars.BASE_IMAGE || 'eclipse-temurin:17-jre' }}
+          BASE_IMAGE: ${{ vars.BASE_IMAGE || 'eclipse-temurin:25-jre' }}
   images:
     needs: base
     strategy:
@@ -54,7 +54,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: mamba-org/setup-micromamba@v3
       - run: micromamba create -y -q -p "$PWD/target/tools" -c conda-forge --override-channels crane=0.21.1
       - run: sudo apt-get update && sudo apt-get install -y podman
@@ -79,7 +79,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: 17, cache: maven, server-id: release, server-username: MAVEN_USERNAME, server-password: MAVEN_PASSWORD}
+        with: {distribution: temurin, java-version: 25, cache: maven, server-id: release, server-username: MAVEN_USERNAME, server-password: MAVEN_PASSWORD}
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/download-artifact@v7
         with: {path: images}

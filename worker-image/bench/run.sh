@@ -18,7 +18,7 @@ fail() {
 }
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 17 or newer, or set JAVA_HOME"
+command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 25 or newer, or set JAVA_HOME"
 
 up_to_date() {
   [ -f "$stamp" ] && [ -f "$path" ] || return 1
@@ -47,7 +47,7 @@ build() {
 heap='-XX:MaxRAM=384m -XX:MaxRAMPercentage=66 -XX:InitialRAMPercentage=40'
 release=$("$java" -version 2>&1 | sed -n 's/^[a-z]* version "\([0-9][0-9]*\).*/\1/p')
 # Java 26 warns of MaxRAM, and later releases lack it. These are the sizes that it gives.
-if [ "${release:-17}" -ge 26 ]; then
+if [ "${release:-25}" -ge 26 ]; then
   case ${BENCH_JAVA_OPTIONS:-} in
     *-Xmx* | *MaxHeapSize=* | *MaxRAMPercentage=*) heap= ;;
     *) heap='-Xmx254m -XX:InitialHeapSize=154m' ;;

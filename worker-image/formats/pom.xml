@@ -14,7 +14,7 @@
 
   <properties>
     <isolated.folder>${project.build.outputDirectory}/META-INF/hamstring/isolated</isolated.folder>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
   </properties>
 
   <dependencies>
@@ -106,7 +106,7 @@
     <dependency>
       <groupId>com.google.api.grpc</groupId>
       <artifactId>proto-google-common-protos</artifactId>
-      <version>2.59.2</version>
+      <version>2.85.0</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

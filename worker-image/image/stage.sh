@@ -34,7 +34,7 @@ for jar in "$target"/*.jar; do
 done
 
 modules=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml
-modules=$modules,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.jgss,jdk.unsupported,jdk.zipfs
+modules=$modules,jdk.httpserver,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.security.jgss,jdk.unsupported,jdk.zipfs
 
 # Security providers that are in Java's list but not in the modules above. Java would search for them on the class path and
 # create every provider there. BouncyCastle's took the operator two seconds.
@@ -57,10 +57,8 @@ providers() {
 }
 
 runtime() {
-  [ "$(uname -s)" = Linux ] || fail "only Linux can give an image its own Java; add -Dhamstring.image.jre=eclipse-temurin:17-jre"
+  [ "$(uname -s)" = Linux ] || fail "only Linux can give an image its own Java; add -Dhamstring.image.jre=eclipse-temurin:25-jre"
   [ -x "$java_home/bin/jlink" ] || fail "$java_home has no jlink; set JAVA_HOME to a JDK"
-  local problem
-  problem=$(bash "$(dirname "$0")/check-java.sh" "$java_home/release") || echo "[WARNING] The image gets the Java of this build. $problem" >&2
   mkdir -p "$root/tmp"
   "$java_home/bin/jlink" --add-modules "$modules" --no-header-files --no-man-pages --output "$java"
   providers "$java/conf/security/java.security" >"$target/image/java.security"
@@ -129,7 +127,7 @@ aws_class_path() {
   (cd "$app" && find libs -name '*.jar' -exec grep -qE "$login_packages" {} \; -print | LC_ALL=C sort | sed 's/^/:/' | tr -d '\n')
 }
 
-# The release of the image's Java, such as 17. If nothing has looked into the base, its tag tells it, or else it counts as 17.
+# The release of the image's Java, such as 25. If nothing has looked into the base, its tag tells it, or else it counts as 25.
 java_release() {
   local file=$java_home/release tag='^[^@]*:(1[7-9]|[2-9][0-9])([^0-9/][^/]*)?$'
   [ "$base_has_java" != true ] || file=$base_folder/release
@@ -138,12 +136,18 @@ java_release() {
   elif [[ ${base%@*} =~ $tag ]]; then
     echo "${BASH_REMATCH[1]}"
   else
-    echo 17
+    echo 25
   fi
 }
 
+# Without these options, Java warns about the compression libraries and Netty. A release after 27 may refuse them.
+library_access() {
+  [[ $(java_release) -gt 27 ]] || printf '%s\n' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+}
+
 arguments() {
-  printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >"$app/java.args"
+  library_access >"$app/java.args"
+  printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >>"$app/java.args"
   # Defaults, which JDK_JAVA_OPTIONS can override.
   printf '%s\n' MaxRAMPercentage=66 -UsePerfData +ExitOnOutOfMemoryError +ErrorFileToStderr >"$app/jvm.flags"
   # Pods have no CPU limit, so the JVM would choose the number of compiler threads by the node. Each needs much memory.
@@ -218,6 +222,7 @@ bill_of_materials() {
     "$app/bom.json" "$app/bom.json" "${parts[@]}"
 }
 
+[[ $(java_release) -ge 25 ]] || fail "$base has Java $(java_release); use a base with Java 25 or later, such as eclipse-temurin:25-jre"
 rm -rf "$root" "$app"/{classes.jsa,bom.json,THIRD-PARTY-NOTICES.txt}
 mkdir -p "$root$jars" "$root/etc/hamstring" "$root/var/lib/hamstring"
 if [ "$base_has_java" != true ]; then

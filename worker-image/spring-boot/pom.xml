@@ -13,7 +13,7 @@
   <description>Runs the library's exactly-once processors in a Spring Boot application.</description>
 
   <properties>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
   <!-- These precede the parent's imports, so Micrometer has the version that an application gets. -->

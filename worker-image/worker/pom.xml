@@ -257,7 +257,7 @@
                 <artifactItem>
                   <groupId>com.google.code.gson</groupId>
                   <artifactId>gson</artifactId>
-                  <version>2.13.2</version>
+                  <version>2.15.0</version>
                   <destFileName>gson.jar</destFileName>
                 </artifactItem>
               </artifactItems>

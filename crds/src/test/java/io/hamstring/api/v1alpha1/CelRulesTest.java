@@ -35,7 +35,7 @@ class CelRulesTest {
           .addVar("self", SimpleType.DYN)
           .setResultType(SimpleType.BOOL)
           .build();
-  private static final CelRuntime RUNTIME = CelRuntimeFactory.standardCelRuntimeBuilder().build();
+  private static final CelRuntime RUNTIME = CelRuntimeFactory.plannerRuntimeBuilder().build();
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
   private static final String VIOLATIONS =

@@ -79,7 +79,7 @@ public final class SecretContent {
             var factory = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256");
             return HexFormat.of().formatHex(factory.generateSecret(spec).getEncoded());
           } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java 17 has PBKDF2 with SHA-256", impossible);
+            throw new IllegalStateException("every Java has PBKDF2 with SHA-256", impossible);
           }
         });
   }

@@ -97,7 +97,7 @@ public record WebhookCertificate(
           .forEach(trusted::add);
       return new WebhookCertificate(trusted, certificate, keys.getPrivate());
     } catch (GeneralSecurityException | OperatorCreationException | CertIOException impossible) {
-      throw new IllegalStateException("every Java 17 signs with P-256 and SHA-256", impossible);
+      throw new IllegalStateException("every Java signs with P-256 and SHA-256", impossible);
     }
   }
 

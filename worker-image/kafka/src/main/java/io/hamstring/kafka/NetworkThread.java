@@ -22,7 +22,7 @@ final class NetworkThread {
     Arrays.stream(threads)
         .filter(Objects::nonNull)
         .filter(thread -> thread.getName().equals(name))
-        .max(Comparator.comparingLong(Thread::getId))
+        .max(Comparator.comparingLong(Thread::threadId))
         .ifPresent(this::watch);
   }
 

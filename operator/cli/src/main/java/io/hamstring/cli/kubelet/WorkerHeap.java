@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * Sizes a local worker's heap by its memory limit, as the JVM does in a container. A heap
  * percentage or size set by the user takes precedence.
  *
- * @param javaRelease the release of the Java that runs the worker, such as 17
+ * @param javaRelease the release of the Java that runs the worker, such as 25
  */
 record WorkerHeap(int javaRelease) {
 

@@ -100,7 +100,8 @@ class HeartbeatsTest {
   private static long cpuNanosOfConnections() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().contains("worker-connections"))
-        .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
+        .mapToLong(
+            thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()))
         .sum();
   }
 }

@@ -35,7 +35,7 @@ class BuildPortabilityTest {
         ROOT.resolve("worker-image/image/stage.sh").toString(),
         directory.toString(),
         "io.hamstring.worker.WorkerMain",
-        "eclipse-temurin:17-jre",
+        "eclipse-temurin:25-jre",
         "false",
         "none",
         "none");

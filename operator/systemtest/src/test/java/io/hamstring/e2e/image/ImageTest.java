@@ -150,18 +150,17 @@ class ImageTest {
   private static void assertWarnsOnlyAboveTheLimit(String program, String lastWords)
       throws Exception {
     var options = new ArrayList<>(List.of("--network=none"));
-    // With this option, any Java overlooks the limit, as an old one does on a new kernel.
+    // With this option, Java overlooks the limit.
     options.add("--env=_JAVA_OPTIONS=-XX:-UseContainerSupport");
     if (!Podman.LIMITS_MEMORY) {
       var cgroup = Files.createDirectories(folder.resolve("cgroup"));
       Files.writeString(cgroup.resolve("memory.max"), (384 << 20) + "\n");
       options.add("--volume=" + cgroup + ":/sys/fs/cgroup:ro");
     }
-    var remedy = Podman.HAS_MAX_RAM ? "-XX:MaxRAM=384m" : "-Xmx256m";
-    var advice = Podman.HAS_MAX_RAM ? "17.0.20" : "Set -Xmx";
+    var remedy = "-Xmx256m";
 
     assertThat(podman.run(options, program).output())
-        .contains("the heap may grow to", "limit is 384 MiB", advice, remedy, lastWords);
+        .contains("the heap may grow to", "limit is 384 MiB", "Set " + remedy, lastWords);
 
     options.add("--env=JDK_JAVA_OPTIONS=" + remedy);
     assertThat(podman.run(options, program).output())

@@ -95,7 +95,7 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
   }
 
   private static long cpuOfOthers(Set<Long> ownThreads) {
-    long current = Thread.currentThread().getId();
+    long current = Thread.currentThread().threadId();
     return threadIds()
         .filter(id -> id != current && !ownThreads.contains(id))
         .map(ManagementFactory.getThreadMXBean()::getThreadCpuTime)

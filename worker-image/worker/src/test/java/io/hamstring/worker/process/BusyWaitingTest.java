@@ -88,9 +88,9 @@ class BusyWaitingTest {
   /** The CPU time that a thread uses during a period. */
   private static Duration used(Thread thread, Duration meanwhile) throws InterruptedException {
     var threads = ManagementFactory.getThreadMXBean();
-    long before = threads.getThreadCpuTime(thread.getId());
+    long before = threads.getThreadCpuTime(thread.threadId());
     new CountDownLatch(1).await(meanwhile.toMillis(), TimeUnit.MILLISECONDS);
-    return Duration.ofNanos(threads.getThreadCpuTime(thread.getId()) - before);
+    return Duration.ofNanos(threads.getThreadCpuTime(thread.threadId()) - before);
   }
 
   private static final class BlockingProcessor implements StageProcessor<Void> {
