@@ -259,12 +259,16 @@ public final class StageSimulation implements SimulatedStage.Programs {
     if (hanging == null || hanging.interrupts > 0 || hanging.dead) {
       return;
     }
-    boolean isFarFromItsEnd =
-        kafka.now() - hangsSince < SimulatedStage.POLL_INTERVAL.minusSeconds(30).toNanos();
-    kafka.advanceTime(Duration.ofMillis(isFarFromItsEnd ? 5_000 : 200));
     if (hanging.processingLoop.hasAbandonedBatch()) {
       throw new SimulationError("a worker stops because of a call that an interrupt would end");
     }
+    // A remedy has replaced the worker, and the call has ended with its process.
+    if (hanging.processingLoop.isStopped()) {
+      return;
+    }
+    boolean isFarFromItsEnd =
+        kafka.now() - hangsSince < SimulatedStage.POLL_INTERVAL.minusSeconds(30).toNanos();
+    kafka.advanceTime(Duration.ofMillis(isFarFromItsEnd ? 5_000 : 200));
   }
 
   /** Whether this call hangs until it is interrupted. */
