@@ -14,19 +14,7 @@ public final class Terminal {
 
   /** Empty if the standard input or output is redirected. */
   public static Optional<Terminal> current() {
-    return Optional.ofNullable(System.console()).filter(Terminal::isTerminal).map(Terminal::new);
-  }
-
-  /**
-   * Whether the console is a real terminal. Java 22 to 24 also provide a console for redirected
-   * streams.
-   */
-  private static boolean isTerminal(Console console) {
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException beforeJava22) {
-      return true;
-    }
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal).map(Terminal::new);
   }
 
   /** Asks the question, and returns whether the answer is yes. */

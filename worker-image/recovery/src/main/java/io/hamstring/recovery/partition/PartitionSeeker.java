@@ -290,19 +290,23 @@ final class PartitionSeeker {
   private void start(
       ConsumerClient consumer, PartitionState state, StartDecision decision, long readableEnd) {
     validating.remove(state);
-    if (decision instanceof Reset reset) {
-      consumer.seek(state.partition, Position.at(reset.change().to().offset()));
-      state.startAt(reset.change().to(), reset.metadata());
-    } else if (decision instanceof Resume resume) {
-      if (state.isWaiting() || (foreignEpochs.contains(state) && state.position() == null)) {
-        consumer.seek(state.partition, resume.position());
+    switch (decision) {
+      case Reset reset -> {
+        consumer.seek(state.partition, Position.at(reset.change().to().offset()));
+        state.startAt(reset.change().to(), reset.metadata());
       }
-      state.continueFrom(resume.position(), resume.metadata(), readableEnd);
-    } else if (decision instanceof Validate validate) {
-      validating.add(state);
-      if (state.isWaiting()) {
-        consumer.seek(state.partition, validate.position());
-        state.endWaitForOffset();
+      case Resume resume -> {
+        if (state.isWaiting() || (foreignEpochs.contains(state) && state.position() == null)) {
+          consumer.seek(state.partition, resume.position());
+        }
+        state.continueFrom(resume.position(), resume.metadata(), readableEnd);
+      }
+      case Validate validate -> {
+        validating.add(state);
+        if (state.isWaiting()) {
+          consumer.seek(state.partition, validate.position());
+          state.endWaitForOffset();
+        }
       }
     }
   }

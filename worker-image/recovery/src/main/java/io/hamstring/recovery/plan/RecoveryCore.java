@@ -88,31 +88,25 @@ public record RecoveryCore(BackOffPolicy backOff) {
     }
 
     void handle(RecoveryEvent event) {
-      if (event instanceof RecoveryEvent.Started started) {
-        begin(Purpose.START, started.now(), RecoveryStep.open(openClients, joinsGroup));
-      } else if (event instanceof RecoveryEvent.Stopping stopping) {
-        stop(stopping.now());
-      } else if (event instanceof RecoveryEvent.RoleChanged roleChanged) {
-        changeRole(roleChanged.joinsGroup(), roleChanged.now());
-      } else if (event instanceof RecoveryEvent.ConsumerOutdated outdated) {
-        begin(
-            Purpose.CHANGE_ROLE,
-            outdated.now(),
-            RecoveryStep.replaceConsumer(openClients, joinsGroup));
-      } else if (event instanceof RecoveryEvent.TransactionStarted) {
-        openClients = openClients.withTransaction(true);
-      } else if (event instanceof RecoveryEvent.TransactionCommitted committed) {
-        transactionCommitted(committed.hasRecords());
-      } else if (event instanceof RecoveryEvent.StepCompleted done) {
-        stepCompleted(done.now());
-      } else if (event instanceof RecoveryEvent.PartitionsAssigned assigned) {
-        partitionsAssigned(assigned.now());
-      } else if (event instanceof RecoveryEvent.StepFailed failed) {
-        stepFailed(failed.failure());
-      } else if (event instanceof RecoveryEvent.TransactionTimedOut timedOut) {
-        failed(timedOut.failure(), false);
-      } else if (event instanceof RecoveryEvent.Failed failed) {
-        failed(failed, true);
+      switch (event) {
+        case RecoveryEvent.Started started ->
+            begin(Purpose.START, started.now(), RecoveryStep.open(openClients, joinsGroup));
+        case RecoveryEvent.Stopping stopping -> stop(stopping.now());
+        case RecoveryEvent.RoleChanged roleChanged ->
+            changeRole(roleChanged.joinsGroup(), roleChanged.now());
+        case RecoveryEvent.ConsumerOutdated outdated ->
+            begin(
+                Purpose.CHANGE_ROLE,
+                outdated.now(),
+                RecoveryStep.replaceConsumer(openClients, joinsGroup));
+        case RecoveryEvent.TransactionStarted _ -> openClients = openClients.withTransaction(true);
+        case RecoveryEvent.TransactionCommitted committed ->
+            transactionCommitted(committed.hasRecords());
+        case RecoveryEvent.StepCompleted done -> stepCompleted(done.now());
+        case RecoveryEvent.PartitionsAssigned assigned -> partitionsAssigned(assigned.now());
+        case RecoveryEvent.StepFailed failed -> stepFailed(failed.failure());
+        case RecoveryEvent.TransactionTimedOut timedOut -> failed(timedOut.failure(), false);
+        case RecoveryEvent.Failed failed -> failed(failed, true);
       }
     }
 

@@ -176,25 +176,26 @@ final class PartitionChangelog {
 
   void turnEnded(ChangelogScan.Outcome outcome, long now) {
     scanBytes = scan.bytes();
-    if (outcome instanceof ChangelogScan.Finished finished) {
-      readsAlone = false;
-      received(finished, now);
-    } else if (outcome instanceof ChangelogScan.Unfinished unfinished) {
-      unfinished(unfinished, now);
-    } else if (outcome instanceof ChangelogScan.Failed failed) {
-      failed(failed.cause(), now);
-    } else if (outcome instanceof ChangelogScan.Truncated) {
-      truncated(now);
-    } else if (outcome instanceof ChangelogScan.Unverified unverified) {
-      retryLater(now);
-      stopsPartition |= !isOptional || restorer.needsSource();
-      report(
-          WaitCause.STATE_CHANGELOG,
-          LogEnd.describeUnverified(scan.request.changelog(), unverified.end()));
-    } else if (outcome instanceof ChangelogScan.Separated
-        || outcome instanceof ChangelogScan.TooLarge) {
-      readsAlone = true;
-      endScan();
+    switch (outcome) {
+      case ChangelogScan.Finished finished -> {
+        readsAlone = false;
+        received(finished, now);
+      }
+      case ChangelogScan.Unfinished unfinished -> unfinished(unfinished, now);
+      case ChangelogScan.Failed failed -> failed(failed.cause(), now);
+      case ChangelogScan.Truncated _ -> truncated(now);
+      case ChangelogScan.Postponed _ -> {}
+      case ChangelogScan.Unverified unverified -> {
+        retryLater(now);
+        stopsPartition |= !isOptional || restorer.needsSource();
+        report(
+            WaitCause.STATE_CHANGELOG,
+            LogEnd.describeUnverified(scan.request.changelog(), unverified.end()));
+      }
+      case ChangelogScan.Separated _, ChangelogScan.TooLarge _ -> {
+        readsAlone = true;
+        endScan();
+      }
     }
   }
 
