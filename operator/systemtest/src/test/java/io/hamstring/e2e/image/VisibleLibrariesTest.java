@@ -17,7 +17,7 @@ class VisibleLibrariesTest {
       """
       checker-qual error_prone_annotations failureaccess guava HdrHistogram HikariCP
       j2objc-annotations jackson-annotations jackson-core jackson-databind jackson-dataformat-yaml
-      jackson-datatype-jsr310 jspecify kafka-clients LatencyUtils listenablefuture logback-classic
+      jackson-datatype-jsr310 jspecify kafka-clients listenablefuture logback-classic
       logback-core lz4-java micrometer-commons micrometer-core micrometer-observation
       micrometer-registry-prometheus picocli postgresql prometheus-metrics-config
       prometheus-metrics-core prometheus-metrics-exposition-formats
