@@ -60,7 +60,7 @@ up_to_date || build
 # launch MAIN [ARGUMENT]...
 launch() {
   exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
-    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+    --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow \
     -Dsun.net.httpserver.nodelay=true -Dlogback.configurationFile=logback-local-run.xml \
     -cp "$target/classes:$(cat "$run_path")" "$@"
 }

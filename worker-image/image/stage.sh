@@ -19,6 +19,9 @@ app=$target/image/app root=$target/image/root java=$target/image/root/opt/java
 jars=/opt/hamstring/jars
 base_has_java=${BASE_HAS_JAVA:-false} base_folder=${BASE_FOLDER:-none}
 
+# Without these options, Java warns about the compression libraries and Netty. The class archive must be created with the same.
+library_access=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow)
+
 fail() {
   echo "stage.sh: $*" >&2
   exit 1
@@ -140,14 +143,8 @@ java_release() {
   fi
 }
 
-# Without these options, Java warns about the compression libraries and Netty. A release after 27 may refuse them.
-library_access() {
-  [[ $(java_release) -gt 27 ]] || printf '%s\n' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-}
-
 arguments() {
-  library_access >"$app/java.args"
-  printf '%s\n' "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >>"$app/java.args"
+  printf '%s\n' "${library_access[@]}" "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >"$app/java.args"
   # Defaults, which JDK_JAVA_OPTIONS can override.
   printf '%s\n' MaxRAMPercentage=66 -UsePerfData +ExitOnOutOfMemoryError +ErrorFileToStderr >"$app/jvm.flags"
   # Pods have no CPU limit, so the JVM would choose the number of compiler threads by the node. Each needs much memory.
@@ -194,7 +191,8 @@ archive() {
   sed '/^#/d; / source: /d; s/ id: .*//' "$loaded" >"$app/classes.txt"
   (
     cd "$app"
-    "${dumper[@]}" -Xshare:dump -XX:SharedClassListFile=classes.txt -XX:SharedArchiveFile=classes.jsa -cp "${path%:}"
+    "${dumper[@]}" "${library_access[@]}" -Xshare:dump -XX:SharedClassListFile=classes.txt \
+      -XX:SharedArchiveFile=classes.jsa -cp "${path%:}"
   ) >"$target/image/archive.log" 2>&1 || fail "cannot create the class archive; see $target/image/archive.log"
   mv "$app/classes.txt" "$target/image"
   chmod 644 "$app/classes.jsa"

@@ -131,6 +131,8 @@ public final class LocalCluster implements AutoCloseable {
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",
         "-Xshare:auto",
+        "--enable-native-access=ALL-UNNAMED",
+        "-Dsun.misc.unsafe.memory.access=allow",
         "-cp",
         classPath.toString(),
         "io.hamstring.worker.WorkerMain");
