@@ -53,8 +53,8 @@ public final class OperatorMain {
   public static void configureJdk() {
     // Without this, the JDK's HTTP server delays each answer of the webhook by 40 ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
-    // Without a common pool of two threads, its HTTP client starts a new thread for each answer.
-    // More threads would make its memory depend on the node.
+    // Its HTTP client delivers answers in the common pool, whose default size would make the
+    // operator's memory depend on the node.
     System.getProperties().putIfAbsent(COMMON_POOL_SIZE, "2");
     // The connection to each worker keeps such buffers, whose default size is 16 KiB.
     System.getProperties().putIfAbsent("jdk.httpclient.bufsize", "2048");

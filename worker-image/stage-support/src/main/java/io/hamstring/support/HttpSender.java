@@ -1,7 +1,6 @@
 package io.hamstring.support;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -9,11 +8,20 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Sends requests that can be repeated safely. */
 public final class HttpSender {
+
+  /**
+   * {@link HttpClient#sendAsync} would deliver each response in the common pool, whose threads a
+   * stage can block.
+   */
+  private static final ExecutorService THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("http-request").factory());
 
   private HttpSender() {}
 
@@ -46,16 +54,13 @@ public final class HttpSender {
       HttpResponse.BodyHandler<T> bodyHandler,
       Duration timeout)
       throws IOException, InterruptedException {
-    var response = http.sendAsync(request, bodyHandler);
+    var response = THREADS.submit(() -> http.send(request, bodyHandler));
     try {
       return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
       throw new HttpTimeoutException("did not respond within " + timeout.toMillis() + " ms");
     } catch (ExecutionException failed) {
       var cause = failed.getCause();
-      if (cause instanceof UncheckedIOException wrapped) {
-        cause = wrapped.getCause();
-      }
       throw cause instanceof IOException e ? e : new IOException(cause);
     } finally {
       response.cancel(true);

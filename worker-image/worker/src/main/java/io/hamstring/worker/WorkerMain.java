@@ -6,6 +6,7 @@ import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.stage.CallGuard;
 import io.hamstring.support.MemoryLimitCheck;
 import io.hamstring.worker.config.ConfigFile;
+import io.hamstring.worker.runtime.CommonPoolSize;
 import io.hamstring.worker.runtime.PodEnvironment;
 import io.hamstring.worker.runtime.WorkerProcess;
 import io.hamstring.worker.runtime.WorkerProcess.ExitCode;
@@ -58,6 +59,7 @@ public final class WorkerMain implements Callable<Integer> {
   public static void main(String[] arguments) {
     Thread.setDefaultUncaughtExceptionHandler(WorkerMain::endAfter);
     AwsHttpClientChoice.apply(System.getenv());
+    CommonPoolSize.apply();
     var commandLine = new CommandLine(new WorkerMain(System.getenv()));
     commandLine.getCommandSpec().version("hamstring-worker " + BuildInfo.CURRENT);
     System.exit(
