@@ -321,7 +321,8 @@
             <runOrder>alphabetical</runOrder>
             <!-- If a test hangs, the build ends and names the module. -->
             <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
-            <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <!-- On two cores, the default pool would run a test's asynchronous tasks one after another. -->
+            <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.util.concurrent.ForkJoinPool.common.parallelism=16</argLine>
             <systemPropertyVariables>
               <!-- Some modules bring the SLF4J API with a test library, and have no use for a provider. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
@@ -655,8 +656,6 @@
                   <configuration>
                     <includeScope>${hamstring.image.scope}</includeScope>
                     <outputDirectory>${project.build.directory}/image/app/libs</outputDirectory>
-                    <overWriteReleases>true</overWriteReleases>
-                    <overWriteSnapshots>true</overWriteSnapshots>
                   </configuration>
                 </execution>
               </executions>
@@ -793,6 +792,39 @@
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <!-- Otherwise an image would also contain the library versions of an earlier build. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>image-libraries</id>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <phase>prepare-package</phase>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/image/app/libs</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>${project.artifactId}-*.jar</include>
+                      </includes>
+                      <excludes>
+                        <exclude>${project.build.finalName}*.jar</exclude>
+                      </excludes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- -Pimage -Dhamstring.image.jre=eclipse-temurin:25-jre builds on that image, and copies nothing from this machine. -->

@@ -58,5 +58,5 @@ fi
 [ "${1:-}" != lookup ] || heap='-Xmx1352m -XX:InitialHeapSize=820m -XX:MarkSweepDeadRatio=0'
 # shellcheck disable=SC2086
 exec "$java" $heap -XX:+UseSerialGC -XX:-UsePerfData "-XX:Flags=$root/worker-image/image/compiler.flags" \
-  ${BENCH_JAVA_OPTIONS:-} \
+  --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow ${BENCH_JAVA_OPTIONS:-} \
   -Dlogback.configurationFile=logback-bench.xml -cp "$bench/target/classes:$(cat "$path")" io.hamstring.bench.BenchmarkMain "$@"

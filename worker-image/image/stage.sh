@@ -27,6 +27,9 @@ fail() {
   exit 1
 }
 
+if [[ $base_has_java = true && ${base%@*} =~ :(1[7-9]|2[0-4])[0-9._]*-(jre|jdk) ]]; then
+  fail "$base has Java ${BASH_REMATCH[1]}; use a base with Java 25 or later, such as eclipse-temurin:25-jre"
+fi
 [ -n "$(ls "$app"/libs/*.jar 2>/dev/null)" ] || fail "no jars in $app/libs"
 
 # The program's own jar.
@@ -220,7 +223,6 @@ bill_of_materials() {
     "$app/bom.json" "$app/bom.json" "${parts[@]}"
 }
 
-[[ $(java_release) -ge 25 ]] || fail "$base has Java $(java_release); use a base with Java 25 or later, such as eclipse-temurin:25-jre"
 rm -rf "$root" "$app"/{classes.jsa,bom.json,THIRD-PARTY-NOTICES.txt}
 mkdir -p "$root$jars" "$root/etc/hamstring" "$root/var/lib/hamstring"
 if [ "$base_has_java" != true ]; then

@@ -48,6 +48,11 @@
       <lineEnding>unix</lineEnding>
     </file>
     <file>
+      <source>../../.mvn/maven.config</source>
+      <outputDirectory>templates/java/.mvn</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../../.mvn/wrapper/maven-wrapper.properties</source>
       <outputDirectory>templates/java/.mvn/wrapper</outputDirectory>
       <fileMode>0644</fileMode>

@@ -86,6 +86,8 @@ public final class BrokerProcess extends ServerProcess {
       var command = new ArrayList<String>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.addAll(options.jvmOptions());
+      command.add("--enable-native-access=ALL-UNNAMED");
+      command.add("-Dsun.misc.unsafe.memory.access=allow");
       command.add("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
       command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
       command.add("-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
@@ -137,7 +139,9 @@ public final class BrokerProcess extends ServerProcess {
     try {
       // Kafka may print other lines before standard output is redirected.
       boolean isReady =
-          CompletableFuture.supplyAsync(() -> output.lines().anyMatch(BrokerMain.READY::equals))
+          CompletableFuture.supplyAsync(
+                  () -> output.lines().anyMatch(BrokerMain.READY::equals),
+                  task -> Thread.ofPlatform().daemon().name("broker-ready").start(task))
               .get(START_BOUND.toMillis(), TimeUnit.MILLISECONDS);
       if (!isReady) {
         throw failed("exited before it was ready");

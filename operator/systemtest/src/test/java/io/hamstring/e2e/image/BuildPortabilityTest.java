@@ -46,6 +46,26 @@ class BuildPortabilityTest {
   }
 
   @Test
+  void aBaseWithAnOlderJavaIsRefused() throws Exception {
+    var staging =
+        new ProcessBuilder(
+            "bash",
+            ROOT.resolve("worker-image/image/stage.sh").toString(),
+            directory.toString(),
+            "io.hamstring.worker.WorkerMain",
+            "eclipse-temurin:17-jre",
+            "false",
+            "none",
+            "none");
+    staging.environment().put("BASE_HAS_JAVA", "true");
+
+    var process = staging.redirectErrorStream(true).start();
+
+    assertThat(process.getInputStream()).asString(UTF_8).contains("use a base with Java 25");
+    assertThat(process.waitFor()).isOne();
+  }
+
+  @Test
   void autocrlfChangesNeitherScriptsNorFixtures() throws Exception {
     var files =
         Map.of(

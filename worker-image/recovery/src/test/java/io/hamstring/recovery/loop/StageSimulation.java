@@ -262,7 +262,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     if (hanging.processingLoop.hasAbandonedBatch()) {
       throw new SimulationError("a worker stops because of a call that an interrupt would end");
     }
-    // A remedy has replaced the worker, and the call has ended with its process.
+    // A remedy or a higher limit has replaced the worker, and the call has ended with its process.
     if (hanging.processingLoop.isStopped()) {
       return;
     }

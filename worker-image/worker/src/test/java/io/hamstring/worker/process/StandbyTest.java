@@ -118,7 +118,7 @@ class StandbyTest {
                 assertThat(worker.output()).contains("warm-up finished");
               });
 
-      assertThat(worker.output()).doesNotContain("warm-up failed").contains("{\"batches\":\"1\"}");
+      assertThat(worker.output()).doesNotContain("warm-up failed").contains("{\"batches\":1}");
       assertThat(kafka.memberCount(warmUpGroup)).isZero();
       assertThat(kafka.committedOffsets(warmUpGroup, in)).isEmpty();
       assertThat(kafka.committedOffsets(settings().group(), in)).isEmpty();
