@@ -1,5 +1,6 @@
 package io.hamstring.support;
 
+import io.hamstring.support.runtime.HttpClientThreads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -8,20 +9,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Sends requests that can be repeated safely. */
 public final class HttpSender {
-
-  /**
-   * {@link HttpClient#sendAsync} would deliver each response in the common pool, whose threads a
-   * stage can block.
-   */
-  private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("http-request").factory());
 
   private HttpSender() {}
 
@@ -54,7 +46,7 @@ public final class HttpSender {
       HttpResponse.BodyHandler<T> bodyHandler,
       Duration timeout)
       throws IOException, InterruptedException {
-    var response = THREADS.submit(() -> http.send(request, bodyHandler));
+    var response = HttpClientThreads.start(() -> http.send(request, bodyHandler));
     try {
       return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
