@@ -18,8 +18,10 @@ import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -127,8 +129,11 @@ public final class ResourceApplier {
     }
     var metadata = owner.getMetadata();
     for (var decision : decisions) {
-      ownedResourceCache
-          .find(Deployment.class, metadata.getNamespace(), decision.name())
+      Optional.ofNullable(applyRun.appliedDeployments.get(decision.name()))
+          .or(
+              () ->
+                  ownedResourceCache.find(
+                      Deployment.class, metadata.getNamespace(), decision.name()))
           .filter(live -> live.hasOwnerReferenceFor(metadata.getUid()))
           .ifPresent(live -> carryOut(decision, live, applyRun));
     }
@@ -295,6 +300,7 @@ public final class ResourceApplier {
             .orElse(List.of());
     if (actual.isPresent() && differences.isEmpty()) {
       appliedVersions.remember(actual.get());
+      applyRun.onApplied(actual.get());
       return;
     }
     applyRun.requireOwner();
@@ -308,6 +314,7 @@ public final class ResourceApplier {
         .flatMap(live -> appliedVersions.revertedChange(live, written))
         .ifPresent(applyRun.reverted::add);
     appliedVersions.remember(written);
+    applyRun.onApplied(written);
     var wasApplied = actual.filter(live -> appliedHashOf(live).equals(hash)).isPresent();
     if (wasApplied) {
       // Somebody else has changed these fields. Those that still differ are set by a mutating
@@ -393,6 +400,12 @@ public final class ResourceApplier {
     private final Set<String> refusedObjects = new HashSet<>();
 
     /**
+     * The Deployments as this run left them, by name. The cache may already have a later edit,
+     * which is for the next reconciliation to revert and report.
+     */
+    private final Map<String, Deployment> appliedDeployments = new HashMap<>();
+
+    /**
      * @param isOwnerAlive asks the API server, before the first write, whether the pipeline still
      *     exists
      */
@@ -439,6 +452,12 @@ public final class ResourceApplier {
       return Optional.ofNullable(failure.getStatus()).map(Status::getDetails).stream()
           .flatMap(details -> details.getCauses().stream())
           .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
+    }
+
+    void onApplied(HasMetadata object) {
+      if (object instanceof Deployment deployment) {
+        appliedDeployments.put(deployment.getMetadata().getName(), deployment);
+      }
     }
 
     void onChanged(HasMetadata object) {

@@ -14,16 +14,16 @@ import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code kubectl rollout undo} between the planning and the writes of a reconciliation. */
+/** Edits a Deployment while a reconciliation is writing. */
 @Tag("slow")
-class RolloutUndoTest {
+class ConcurrentEditTest {
 
   private static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofSeconds(30));
 
@@ -39,7 +39,10 @@ class RolloutUndoTest {
       """;
 
   private final MockApiServer api = new MockApiServer();
-  private final AtomicReference<Runnable> beforeAccountWrite = new AtomicReference<>();
+
+  /** What to do before the next write of a kind of resource, by its name in the API. */
+  private final Map<String, Runnable> beforeWrite = new ConcurrentHashMap<>();
+
   private final HamstringOperator operator =
       HamstringOperator.start(interceptingClient(), MockApiServer.settings());
 
@@ -57,12 +60,24 @@ class RolloutUndoTest {
     var wanted = version();
     assertThat(revertedChanges()).isEmpty();
 
-    beforeAccountWrite.set(() -> undoTo(old));
+    beforeWrite.put("serviceaccounts", () -> undoTo(old));
     api.client.serviceAccounts().inNamespace(MockApiServer.NAMESPACE).delete();
 
     EVENTUALLY.untilAsserted(
         () -> assertThat(revertedChanges()).singleElement().asString().contains("rollout undo"));
     assertThat(version()).isEqualTo(wanted);
+  }
+
+  @Test
+  void scalingAfterTheDeploymentWasComparedIsRevertedWithAnEvent() {
+    apply(1);
+
+    beforeWrite.put("poddisruptionbudgets", () -> scaleTo(9));
+    api.client.policy().v1().podDisruptionBudget().inNamespace(MockApiServer.NAMESPACE).delete();
+
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(revertedChanges()).singleElement().asString().contains("spec.replicas"));
+    assertThat(replicas()).isOne();
   }
 
   @Test
@@ -87,14 +102,25 @@ class RolloutUndoTest {
     await().pollDelay(Duration.ofSeconds(1)).until(() -> version().equals(versionOf(old)));
   }
 
+  private void scaleTo(int count) {
+    api.unlockedDeployment(STAGE).accept(scaled -> scaled.getSpec().setReplicas(count));
+    // Lets the operator's cache receive the change while the reconciliation is blocked.
+    await().pollDelay(Duration.ofSeconds(1)).until(() -> replicas() == count);
+  }
+
+  private int replicas() {
+    return api.deployment(STAGE).getSpec().getReplicas();
+  }
+
   private KubernetesClient interceptingClient() {
     var interceptor =
         new Interceptor() {
           @Override
           public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-            if (request.method().equals("PATCH")
-                && request.uri().getPath().contains("/serviceaccounts/")) {
-              Optional.ofNullable(beforeAccountWrite.getAndSet(null)).ifPresent(Runnable::run);
+            for (var kind : beforeWrite.keySet()) {
+              if (request.method().equals("PATCH") && request.uri().getPath().contains(kind)) {
+                beforeWrite.remove(kind).run();
+              }
             }
           }
         };
