@@ -9,7 +9,7 @@
   <description>The class path of Kafka Connect in DebeziumTest. It is no module, because Debezium has its own version of Kafka.</description>
 
   <properties>
-    <debezium.version>3.2.0.Final</debezium.version>
+    <debezium.version>3.8.0.Final</debezium.version>
   </properties>
 
   <dependencies>
@@ -26,7 +26,14 @@
     <dependency>
       <groupId>io.apicurio</groupId>
       <artifactId>apicurio-registry-utils-converter</artifactId>
-      <version>2.6.2.Final</version>
+      <!-- The converter of the registry's major version. -->
+      <version>2.6.13.Final</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
