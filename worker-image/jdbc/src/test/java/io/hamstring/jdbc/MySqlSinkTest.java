@@ -72,7 +72,7 @@ class MySqlSinkTest extends TruncatedLogContract {
   TestDatabase emptyDatabase() {
     server.query("", "DROP DATABASE IF EXISTS shop");
     server.createDatabase("shop");
-    return TestDatabase.at(server.url("shop") + "?allowMultiQueries=true", MySqlServer.USER);
+    return TestDatabase.at(server.url("shop") + "&allowMultiQueries=true", MySqlServer.USER);
   }
 
   @Override

@@ -73,10 +73,16 @@ public final class MySqlServer extends DatabaseServer {
     return this;
   }
 
+  /** The URL has one parameter, because MariaDB has no certificate, and its driver requires TLS. */
   @Override
   public String url(String database) {
-    return "jdbc:%s://%s:%s/%s"
-        .formatted(product.name().toLowerCase(Locale.ROOT), HOST, port, database);
+    return "jdbc:%s://%s:%s/%s?sslMode=%s"
+        .formatted(
+            product.name().toLowerCase(Locale.ROOT),
+            HOST,
+            port,
+            database,
+            product == Product.MYSQL ? "PREFERRED" : "disable");
   }
 
   @Override
@@ -97,7 +103,7 @@ public final class MySqlServer extends DatabaseServer {
   @Override
   public String query(String database, String sql) {
     try (var connection =
-            DriverManager.getConnection(url(database) + "?allowMultiQueries=true", USER, password);
+            DriverManager.getConnection(url(database) + "&allowMultiQueries=true", USER, password);
         var statement = connection.createStatement()) {
       var rows = new StringJoiner("\n");
       var result = statement.execute(sql) ? statement.getResultSet() : null;
