@@ -139,6 +139,21 @@ class WireFormatTest {
     assertThat(read(write(id, object("'-infinity'")))).isEqualTo(object("'-infinity'"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "io.debezium.time.MicroTimestamp, 9223372036854775807, infinity",
+    "io.debezium.time.MicroTimestamp, -9223372036854775808, -infinity",
+    "io.debezium.time.NanoTimestamp, 9223372036854775807, infinity",
+    "io.debezium.time.NanoTimestamp, -9223372036854775808, -infinity",
+    "io.debezium.time.NanoTimestamp, 9223372036854775000, 2262-04-11T23:47:16.854775"
+  })
+  void theLimitsOfALongAreInfinityInDebeziumsTimestamps(String type, String number, String text)
+      throws Exception {
+    int id = avro("{'type': 'long', 'connect.name': '" + type + "'}");
+
+    assertThat(read(write(id, object(number)))).isEqualTo(object("'" + text + "'"));
+  }
+
   @Test
   void anOutputMayLeaveOutFieldsWithADefaultOrNull() throws Exception {
     var fields =

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.apache.avro.Schema;
 
 /**
- * The numbers that Debezium sends for PostgreSQL's infinity in day and millisecond types. {@link
- * TimeType} handles microseconds.
+ * The numbers that Debezium sends for PostgreSQL's infinity, besides the two that {@link TimeType}
+ * recognizes in every type.
  *
  * @param positive the numbers read as infinity, of which the first is used for writing
  */
@@ -15,6 +15,12 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
 
   private static final List<Long> LAST_MILLIS = List.of(9_223_372_036_825_200L);
   private static final List<Long> FIRST_MILLIS = List.of(-9_223_372_036_832_400L);
+
+  /** In microseconds and nanoseconds, newer versions send the limits of a long. */
+  private static final List<Long> LAST_FRACTIONS = List.of(TimeType.INFINITY, Long.MAX_VALUE);
+
+  private static final List<Long> FIRST_FRACTIONS =
+      List.of(TimeType.NEGATIVE_INFINITY, Long.MIN_VALUE);
 
   /**
    * The dates that represent positive infinity, as epoch days. When it reads the replication log,
@@ -37,6 +43,8 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
     return switch (String.valueOf(schema.getProp("connect.name"))) {
       case "io.debezium.time.Timestamp", "org.apache.kafka.connect.data.Timestamp" ->
           new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_MILLIS, FIRST_MILLIS);
+      case "io.debezium.time.MicroTimestamp", "io.debezium.time.NanoTimestamp" ->
+          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_FRACTIONS, FIRST_FRACTIONS);
       case "io.debezium.time.Date", "org.apache.kafka.connect.data.Date" ->
           new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_DAYS, FIRST_DAYS);
       default -> null;

@@ -39,9 +39,9 @@ record TimeType(Kind kind, long perSecond) {
    * Debezium sends these numbers for PostgreSQL's infinite timestamps. They are recognized in every
    * time unit.
    */
-  private static final long INFINITY = 9_223_372_036_825_200_000L;
+  static final long INFINITY = 9_223_372_036_825_200_000L;
 
-  private static final long NEGATIVE_INFINITY = -9_223_372_036_832_400_000L;
+  static final long NEGATIVE_INFINITY = -9_223_372_036_832_400_000L;
 
   private static final Pattern TIME_TEXT =
       Pattern.compile("(-?)(\\d{1,13}):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d{1,9})?))?");
