@@ -129,11 +129,9 @@ public final class ResourceApplier {
     }
     var metadata = owner.getMetadata();
     for (var decision : decisions) {
-      Optional.ofNullable(applyRun.appliedDeployments.get(decision.name()))
-          .or(
-              () ->
-                  ownedResourceCache.find(
-                      Deployment.class, metadata.getNamespace(), decision.name()))
+      ownedResourceCache
+          .find(Deployment.class, metadata.getNamespace(), decision.name())
+          .map(cached -> applyRun.appliedDeployments.getOrDefault(decision.name(), cached))
           .filter(live -> live.hasOwnerReferenceFor(metadata.getUid()))
           .ifPresent(live -> carryOut(decision, live, applyRun));
     }
