@@ -155,6 +155,13 @@ class WireFormatTest {
   }
 
   @Test
+  void infinityInNanosecondsIsWrittenAsDebeziumSendsIt() throws Exception {
+    int id = avro("{'type': 'long', 'connect.name': 'io.debezium.time.NanoTimestamp'}");
+
+    assertThat(write(id, object("'infinity'"))).isEqualTo(write(id, object("9223372036854775807")));
+  }
+
+  @Test
   void anOutputMayLeaveOutFieldsWithADefaultOrNull() throws Exception {
     var fields =
         "'int', 'default': 7}, {'name': 'g', 'type': ['string', 'null']}, {'name': 'h', 'type':"

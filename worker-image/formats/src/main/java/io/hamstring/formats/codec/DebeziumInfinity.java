@@ -16,10 +16,10 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
   private static final List<Long> LAST_MILLIS = List.of(9_223_372_036_825_200L);
   private static final List<Long> FIRST_MILLIS = List.of(-9_223_372_036_832_400L);
 
-  /** In microseconds and nanoseconds, newer versions send the limits of a long. */
-  private static final List<Long> LAST_FRACTIONS = List.of(TimeType.INFINITY, Long.MAX_VALUE);
+  /** Newer versions send the limits of a long, as they do in nanoseconds. */
+  private static final List<Long> LAST_MICROS = List.of(TimeType.INFINITY, Long.MAX_VALUE);
 
-  private static final List<Long> FIRST_FRACTIONS =
+  private static final List<Long> FIRST_MICROS =
       List.of(TimeType.NEGATIVE_INFINITY, Long.MIN_VALUE);
 
   /**
@@ -43,8 +43,11 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
     return switch (String.valueOf(schema.getProp("connect.name"))) {
       case "io.debezium.time.Timestamp", "org.apache.kafka.connect.data.Timestamp" ->
           new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_MILLIS, FIRST_MILLIS);
-      case "io.debezium.time.MicroTimestamp", "io.debezium.time.NanoTimestamp" ->
-          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_FRACTIONS, FIRST_FRACTIONS);
+      case "io.debezium.time.MicroTimestamp" ->
+          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_MICROS, FIRST_MICROS);
+      case "io.debezium.time.NanoTimestamp" ->
+          new DebeziumInfinity(
+              AvroMeaning.timeType(schema), List.of(Long.MAX_VALUE), List.of(Long.MIN_VALUE));
       case "io.debezium.time.Date", "org.apache.kafka.connect.data.Date" ->
           new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_DAYS, FIRST_DAYS);
       default -> null;
