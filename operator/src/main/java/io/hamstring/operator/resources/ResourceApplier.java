@@ -190,6 +190,7 @@ public final class ResourceApplier {
     var written = client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     log("patched", written);
     ownedResourceCache.recordWrite(Deployment.class, written, Optional.of(live));
+    applyRun.onApplied(written);
   }
 
   /**

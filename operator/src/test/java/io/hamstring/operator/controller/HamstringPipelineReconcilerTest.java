@@ -379,6 +379,7 @@ class HamstringPipelineReconcilerTest {
     api.edit(name, "{\"spec\": {\"stages\": " + stages + "}}");
     eventually(() -> assertThat(api.deployment(child()).getSpec().getReplicas()).isZero());
     assertThat(api.deployment(name + "-second").getSpec()).isEqualTo(other);
+    assertThat(api.pipeline(name).getSpec().stages).hasSize(2);
 
     stage.remove("suspend");
     api.edit(name, "{\"spec\": {\"stages\": " + stages + "}}");

@@ -287,6 +287,16 @@ final class ServerSideApplyDispatcher extends KubernetesCrudDispatcher {
     if (!unknownField.isEmpty()) {
       patch.findParents(unknownField).forEach(found -> ((ObjectNode) found).remove(unknownField));
     }
+    if (patch.at("/spec/stages").isArray()) {
+      lock.lock();
+      try {
+        var merged = merged(Serialization.unmarshal(stored(path), JsonNode.class), patch);
+        return super.handleUpdate(
+            request(request, HttpMethod.PUT, path, Serialization.asJson(merged)));
+      } finally {
+        lock.unlock();
+      }
+    }
     return super.handlePatch(request(request, HttpMethod.PATCH, path, Serialization.asJson(patch)));
   }
 
