@@ -134,8 +134,13 @@ public final class PipelinePlanner {
               Optional.empty());
       var plan = plan(inputs);
       if (plan.history().trial() != null) {
-        inputs = inputs.with(provenTemplate(inputs, plan, wanted));
-        plan = plan(inputs);
+        // A failure can be reported between two plans, and its rollback requires another lookup.
+        boolean hadFailed;
+        do {
+          hadFailed = hasFailed(plan);
+          inputs = inputs.with(provenTemplate(inputs, plan, wanted));
+          plan = plan(inputs);
+        } while (hasFailed(plan) && !hadFailed);
       }
       planned.add(withObjects(inputs, plan, wanted, live));
       reconciled.put(stage.name(), new Reconciled(inputs, plan));
@@ -276,7 +281,7 @@ public final class PipelinePlanner {
         .flatMap(
             template -> {
               var missing =
-                  plan.rollout() == StagePhase.ROLLOUT_FAILED
+                  hasFailed(plan)
                       ? fallbacks.missingObject(namespace, template)
                       : Optional.<String>empty();
               var isOnPoisonOnly =
@@ -303,6 +308,10 @@ public final class PipelinePlanner {
                               isOnPoisonOnly))
                   .map(fallback -> new ProvenTemplate(template, renewal, fallback));
             });
+  }
+
+  private static boolean hasFailed(StagePlan plan) {
+    return plan.rollout() == StagePhase.ROLLOUT_FAILED;
   }
 
   private boolean isOnPoisonOnly(Inputs inputs, PodTemplateSpec proven, PodTemplateSpec wanted) {
