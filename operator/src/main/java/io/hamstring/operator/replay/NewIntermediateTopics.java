@@ -1,11 +1,15 @@
 package io.hamstring.operator.replay;
 
+import io.hamstring.contract.StageType;
+import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.operator.spec.ExclusiveResources;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.telemetry.Partition;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The intermediate topics that a spec uses for the first time. Their names include neither the
- * namespace nor the pipeline, so they can contain the records of a pipeline that was deleted or
- * that another operator manages.
+ * The intermediate topics that a spec uses for the first time, including the monitoring topics
+ * between its stages and its sink. Their names include neither the namespace nor the pipeline, so
+ * they can contain the records of another pipeline.
  *
  * @param hasHistory whether an earlier spec of this resource has run at the same Kafka address. The
  *     offsets of a writer then prove nothing, because it has written to other topics so far.
@@ -46,14 +50,13 @@ public record NewIntermediateTopics(List<Use> uses, boolean hasHistory) {
     var used =
         history.stream()
             .flatMap(running -> running.stages().stream())
-            .flatMap(
-                stage -> Stream.concat(stage.inputTopics().stream(), stage.outputTopics().stream()))
+            .flatMap(stage -> Stream.concat(stage.inputTopics().stream(), writtenBy(stage)))
             .collect(Collectors.toSet());
     var uses = new ArrayList<Use>();
     for (var reader : pipeline.stages()) {
       for (var topic : reader.inputTopics()) {
         var writers =
-            pipeline.stages().stream().filter(one -> one.outputTopics().contains(topic)).toList();
+            pipeline.stages().stream().filter(one -> writtenBy(one).anyMatch(topic::equals)).toList();
         if (!writers.isEmpty()
             && !used.contains(topic)
             && !annotations.confirmsGroup(reader.group())) {
@@ -62,6 +65,13 @@ public record NewIntermediateTopics(List<Use> uses, boolean hasHistory) {
       }
     }
     return new NewIntermediateTopics(List.copyOf(uses), history.isPresent());
+  }
+
+  private static Stream<String> writtenBy(PipelineStage stage) {
+    var monitoring =
+        Stream.ofNullable(stage.settings().monitoringTopicPrefix())
+            .flatMap(prefix -> MonitoringTopics.all().stream().map(prefix::concat));
+    return Stream.concat(stage.outputTopics().stream(), monitoring);
   }
 
   private static Set<String> brokersOf(Pipeline pipeline) {
@@ -79,7 +89,10 @@ public record NewIntermediateTopics(List<Use> uses, boolean hasHistory) {
     try (var kafka = groups.apply(uses.get(0).reader())) {
       filled = uses.stream().filter(use -> hasRecords(kafka, use.topic())).toList();
     }
-    var foreign = filled.stream().filter(use -> !isOwn(use, groups)).toList();
+    var byGroup = new HashMap<String, Set<String>>();
+    Function<PipelineStage, Set<String>> committed =
+        stage -> byGroup.computeIfAbsent(stage.group(), _ -> committedTopics(groups, stage));
+    var foreign = filled.stream().filter(use -> !isOwn(use, committed)).toList();
     return foreign.isEmpty() ? Optional.empty() : Optional.of(describe(foreign));
   }
 
@@ -88,30 +101,34 @@ public record NewIntermediateTopics(List<Use> uses, boolean hasHistory) {
         && kafka.logs(List.of(topic)).values().stream().anyMatch(log -> log.end() > log.start());
   }
 
-  private boolean isOwn(Use use, Function<PipelineStage, StageGroup> groups) {
-    return hasOffset(groups, use.reader(), List.of(use.topic()))
+  private boolean isOwn(Use use, Function<PipelineStage, Set<String>> committed) {
+    return committed.apply(use.reader()).contains(use.topic())
         || !hasHistory
             && use.writers().stream()
-                .anyMatch(writer -> hasOffset(groups, writer, writer.inputTopics()));
+                .anyMatch(
+                    writer -> !Collections.disjoint(committed.apply(writer), writer.inputTopics()));
   }
 
-  private static boolean hasOffset(
-      Function<PipelineStage, StageGroup> groups, PipelineStage stage, List<String> topics) {
+  private static Set<String> committedTopics(
+      Function<PipelineStage, StageGroup> groups, PipelineStage stage) {
     try (var group = groups.apply(stage)) {
-      return group.committed().keySet().stream().anyMatch(one -> topics.contains(one.topic()));
+      return group.committed().keySet().stream().map(Partition::topic).collect(Collectors.toSet());
     }
   }
 
   private static String describe(List<Use> foreign) {
     var first = foreign.get(0);
-    return ("the intermediate topic %s contains records that may belong to another pipeline, because"
-            + " the group of stage %s has no offset there%s. This spec is not applied; set"
-            + " spec.kafka.topics.prefix for a new pipeline, or the stage's topicName. Only if the"
-            + " records are this pipeline's own, confirm with the annotation %s=%s")
+    var isMonitoring = first.reader().type() == StageType.MONITORING;
+    return ("the %s topic %s contains records that may belong to another pipeline, because the"
+            + " group of stage %s has no offset there%s. This spec is not applied; set"
+            + " spec.kafka.topics.prefix for a new pipeline, or %s. Only if the records are this"
+            + " pipeline's own, confirm with the annotation %s=%s")
         .formatted(
+            isMonitoring ? "monitoring" : "intermediate",
             first.topic(),
             first.reader().name(),
             foreign.size() == 1 ? "" : " (and %d more like it)".formatted(foreign.size() - 1),
+            isMonitoring ? "remove spec.monitoring" : "the stage's topicName",
             PipelineAnnotations.NEW_GROUP,
             foreign.stream()
                 .map(use -> use.reader().group())

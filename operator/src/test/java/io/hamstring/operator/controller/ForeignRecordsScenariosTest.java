@@ -61,12 +61,16 @@ class ForeignRecordsScenariosTest {
 
   @BeforeEach
   void fillTheTopic() throws Exception {
-    admin.createTopics(List.of(new NewTopic(between, 1, (short) 1))).all().get();
+    fill(between);
+  }
+
+  private static void fill(String topic) throws Exception {
+    admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
     Map<String, Object> settings =
         Map.of("bootstrap.servers", broker.bootstrapServers(), "enable.idempotence", false);
     try (var producer =
         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-      producer.send(new ProducerRecord<>(between, "salary")).get();
+      producer.send(new ProducerRecord<>(topic, "salary")).get();
     }
   }
 
@@ -139,6 +143,27 @@ class ForeignRecordsScenariosTest {
     api.apply(name, chain(""));
 
     awaitRefusal();
+  }
+
+  @Test
+  void sinkDoesNotReceiveTheMonitoringRowsOfAnotherPipeline() throws Exception {
+    fill("clickhouse_alerts");
+    var spec =
+        """
+        kafka: {bootstrapServers: '%s', topics: {partitions: 1, replicationFactor: 1}}
+        monitoring: {clickhouse: {url: 'http://127.0.0.1:1'}}
+        stages: [{name: alerter, type: alerter, inputs: {topics: [in]}}]
+        """
+            .formatted(broker.bootstrapServers());
+
+    api.apply(name, spec);
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition(name, "Ready")).isEqualTo("False IdentityConflict"));
+    assertThat(api.full(name, "IdentityConflict").message).contains("clickhouse_alerts");
+    assertThat(api.deployment(name + "-monitoring")).isNull();
+
+    api.apply(name, spec.replace("partitions: 1", "prefix: monitored., partitions: 1"));
+    EVENTUALLY.untilAsserted(() -> assertThat(api.deployment(name + "-monitoring")).isNotNull());
   }
 
   private void awaitRefusal() {
