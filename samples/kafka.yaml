@@ -36,7 +36,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: kafka
-          image: hamstring-broker:0.7.0
+          image: hamstring-broker:0.8.0
           # The advertised address and the data directory.
           args: [kafka-bootstrap.$(NAMESPACE).svc:9092, /var/lib/hamstring]
           env:
