@@ -128,7 +128,9 @@ public record NewIntermediateTopics(List<Use> uses, boolean hasHistory) {
             first.topic(),
             first.reader().name(),
             foreign.size() == 1 ? "" : " (and %d more like it)".formatted(foreign.size() - 1),
-            isMonitoring ? "remove spec.monitoring" : "the stage's topicName",
+            isMonitoring
+                ? "remove spec.monitoring and any stage of type monitoring"
+                : "the stage's topicName",
             PipelineAnnotations.NEW_GROUP,
             foreign.stream()
                 .map(use -> use.reader().group())

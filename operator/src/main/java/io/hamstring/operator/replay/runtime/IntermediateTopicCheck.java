@@ -95,7 +95,8 @@ public final class IntermediateTopicCheck {
   private static Answer unchecked(String cause) {
     return new Answer(
         null,
-        "the operator must check the new intermediate topics for records of other pipelines, but "
+        "the operator must check the new intermediate or monitoring topics for records of other"
+            + " pipelines, but "
             + cause);
   }
 
