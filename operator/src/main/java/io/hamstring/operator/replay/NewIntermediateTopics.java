@@ -56,7 +56,9 @@ public record NewIntermediateTopics(List<Use> uses, boolean hasHistory) {
     for (var reader : pipeline.stages()) {
       for (var topic : reader.inputTopics()) {
         var writers =
-            pipeline.stages().stream().filter(one -> writtenBy(one).anyMatch(topic::equals)).toList();
+            pipeline.stages().stream()
+                .filter(one -> writtenBy(one).anyMatch(topic::equals))
+                .toList();
         if (!writers.isEmpty()
             && !used.contains(topic)
             && !annotations.confirmsGroup(reader.group())) {
