@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -155,7 +156,7 @@ class IsolatedCoordinatorTest {
   void workerThatAsksTheFormerCoordinatorRepeatsNothing(Program program) throws IOException {
     steering.stopMisleading();
     processWithNewWorker(program);
-    var committed = kafka.committedOffsets(program.group(), program.input());
+    var committed = awaitOffsetAtTheEnd(program);
 
     steering.misleadAdminClients();
     try (var worker = start(program)) {
@@ -179,6 +180,16 @@ class IsolatedCoordinatorTest {
             IntStream.range(0, inputs.size())
                 .mapToObj(i -> inputs.get(i) + (program.hasState() ? " " + (i + 1) : ""))
                 .toList());
+  }
+
+  /** The group's offsets, as soon as the test's own admin client sees the worker's last commit. */
+  private Map<Integer, OffsetAndMetadata> awaitOffsetAtTheEnd(Program program) {
+    int end = kafka.values(program.input()).size();
+    return await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> kafka.committedOffsets(program.group(), program.input()),
+            offsets -> offsets.containsKey(0) && offsets.get(0).offset() == end);
   }
 
   private static boolean hasDecided(List<PartitionReport> partitions) {
