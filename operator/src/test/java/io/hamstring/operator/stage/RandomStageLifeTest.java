@@ -522,13 +522,22 @@ class RandomStageLifeTest {
     /** Whether a version that works for most records is running a trial that it has not failed. */
     private boolean isWithinTolerance() {
       var plan = stage.plan;
-      return plan.history().state() == VersionState.ON_TRIAL
+      return (plan.history().state() == VersionState.ON_TRIAL || continuesItsTrialInTheQueue())
           && plan.forWorkers().baseline().tolerance().allowsFailures()
           && stage.pods().stream()
               .anyMatch(
                   pod ->
                       pod.hasCommitted()
                           && Behaviour.of(pod.version()) == Behaviour.SOMETIMES_THROWING);
+    }
+
+    /** A queued successor does not interrupt a trial, as {@link QueuedRolloutTest} checks. */
+    private boolean continuesItsTrialInTheQueue() {
+      return stage.plan.history().state() == VersionState.QUEUED
+          && stage.pods().stream()
+              .flatMap(pod -> pod.worker().stream())
+              .map(worker -> worker.report(false).diagnostics())
+              .allMatch(worker -> worker.awaitsProof() && !worker.trial().failedAtRecords());
     }
 
     /**
