@@ -25,6 +25,8 @@ class LateKafkaTest {
   private static final ConditionFactory EVENTUALLY =
       await().atMost(Duration.ofSeconds(30)).ignoreExceptions();
 
+  private static final String PENDING_CHECK = "must check the new intermediate or monitoring";
+
   private static final String FIRST =
       """
       kafka: {bootstrapServers: '127.0.0.1:%d'}
@@ -86,7 +88,7 @@ class LateKafkaTest {
 
     clock.shift = Duration.ofMinutes(11);
     EVENTUALLY.until(() -> api.condition("p", "Stalled").equals("True ApplyFailed"));
-    assertThat(api.full("p", "Stalled").message).contains("intermediate topics");
+    assertThat(api.full("p", "Stalled").message).contains(PENDING_CHECK);
     assertThat(api.condition("p", "Ready")).isEqualTo("False ApplyFailed");
     assertThat(api.deployment("p-a")).isNull();
   }
@@ -112,6 +114,6 @@ class LateKafkaTest {
 
   private void waitForKafka(Duration time) {
     clock.shift = time;
-    EVENTUALLY.until(() -> api.full("p", "Ready").message.contains("intermediate topics"));
+    EVENTUALLY.until(() -> api.full("p", "Ready").message.contains(PENDING_CHECK));
   }
 }
