@@ -175,7 +175,11 @@ arguments() {
   case $main in
     io.hamstring.worker.* | io.hamstring.operator.*) grep -v '^#' "$(dirname "$0")/compiler.flags" >>"$app/jvm.flags" ;;
   esac
-  [ "$archive" != true ] || echo SharedArchiveFile=classes.jsa >>"$app/jvm.flags"
+  if [ "$archive" = true ]; then
+    echo SharedArchiveFile=classes.jsa >>"$app/jvm.flags"
+    # By default, Java moves the archive to a random address. That changes most of its pages, so the kernel cannot reclaim them.
+    printf '%s\n' +UnlockDiagnosticVMOptions ArchiveRelocationMode=0 >>"$app/jvm.flags"
+  fi
 }
 
 archive() {

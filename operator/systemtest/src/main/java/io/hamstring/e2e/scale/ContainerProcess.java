@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A container's process, read from {@code /proc} on its node. Reading fails once the container has
@@ -28,12 +29,28 @@ public record ContainerProcess(ProcessHandle handle) {
 
   /** A numeric field of {@code /proc/PID/status}, such as {@code Threads}. Sizes are in KiB. */
   public long status(String field) {
-    return read(file("status"))
+    return numberIn(read(file("status")), field);
+  }
+
+  private static long numberIn(String fields, String field) {
+    return fields
         .lines()
         .filter(line -> line.startsWith(field + ":"))
         .mapToLong(line -> Long.parseLong(line.split("\\s+")[1]))
         .findFirst()
         .orElseThrow(() -> new IllegalStateException("the container has ended"));
+  }
+
+  /** The KiB of a mapped file that the process has changed, and the kernel cannot reclaim. */
+  public long changedKibibytes(String path) throws IOException {
+    var mappings =
+        Stream.of(Files.readString(file("smaps")).split("(?m)^VmFlags:.*\n"))
+            .filter(mapping -> mapping.contains(" " + path + "\n"))
+            .toList();
+    if (mappings.isEmpty()) {
+      throw new IllegalStateException("the container has not mapped " + path);
+    }
+    return mappings.stream().mapToLong(mapping -> numberIn(mapping, "Anonymous")).sum();
   }
 
   public long openFiles() {

@@ -10,6 +10,7 @@ import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.WorkerLauncher;
 import io.hamstring.contract.BuildInfo;
+import io.hamstring.e2e.scale.ContainerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -250,6 +251,23 @@ class ImageTest {
     var shared = podman.run(List.of("--env=JDK_JAVA_OPTIONS=-Xshare:on"), image, "--version");
 
     assertThat(shared.exitCode()).as(shared.output()).isZero();
+  }
+
+  @Test
+  @Tag("nightly")
+  void mostOfTheClassArchiveCanBeReclaimed() throws Exception {
+    assumeTrue(Files.exists(CLASS_ARCHIVE), "the image was built without a class archive");
+    try (var stage =
+        new ContainerStage(broker.bootstrapServers(), folder.resolve("mapped"), "none")) {
+      var container = runUntil(stage, stage.send(1_000).size());
+      var pid = podman.podman("inspect", "-f", "{{.State.Pid}}", container).output().strip();
+      var worker = new ContainerProcess(ProcessHandle.of(Long.parseLong(pid)).orElseThrow());
+
+      long changed = worker.changedKibibytes("/app/classes.jsa") << 10;
+      podman.podman("stop", "-t", "60", container);
+
+      assertThat(changed).isLessThan(Files.size(CLASS_ARCHIVE) / 3);
+    }
   }
 
   /** Only G1 loads the archived class objects, together with the hash codes that they had. */

@@ -119,7 +119,7 @@ class LargeNodeTest {
 
     for (int run = 1; run <= 2; run++) {
       write("counts", 2 * count, number -> (number % count + " ".repeat(300)).getBytes(UTF_8));
-      runUntil("counts", stage, run * 2L * count, 384);
+      runUntil("counts", stage, run * 2L * count, 352);
     }
 
     var keys =
@@ -154,7 +154,7 @@ class LargeNodeTest {
           statement: "INSERT INTO payments VALUES (:value.note, :value.amount)"}"""
               .formatted(registry.getAddress().getPort(), database.url("postgres"));
 
-      runUntil("payments", stage, PAYMENTS, 270);
+      runUntil("payments", stage, PAYMENTS, 236);
 
       var totals =
           "SELECT count(*), count(DISTINCT amount) FILTER (WHERE note = 'order ' || (100 * amount)::int) FROM payments";
@@ -239,15 +239,15 @@ class LargeNodeTest {
             podman.podman("ps", "-a").output(),
             podman.podman("logs", "--tail=5", container).output())
         .isTrue();
-    long resident = process.status("VmHWM") >> 10;
+    // The kernel can reclaim mapped files, and may charge them to another container.
+    long files = process.status("RssFile") >> 10;
+    long resident = (process.status("VmHWM") >> 10) - files;
     long reserved = process.status("VmPeak") >> 10;
-    System.out.printf(
-        "%s: at most %d MiB resident, %d MiB of them mapped files%n",
-        name, resident, process.status("RssFile") >> 10);
+    System.out.printf("%s: at most %d MiB, plus %d MiB of mapped files%n", name, resident, files);
     podman.podman("stop", "-t", "60", container);
 
     var peaks = new SoftAssertions();
-    peaks.assertThat(resident).as("resident MiB").isLessThanOrEqualTo(maxMebibytes);
+    peaks.assertThat(resident).as("resident MiB, without files").isLessThanOrEqualTo(maxMebibytes);
     // Few real cores do not fill all arenas and compilers, so these two are bounded as well.
     peaks.assertThat(reserved).as("reserved MiB, with 64 for each arena").isLessThan(2_400);
     peaks.assertThat(compilers.getMax()).as("compiler threads").isEqualTo(2);
