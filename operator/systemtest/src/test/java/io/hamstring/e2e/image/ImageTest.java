@@ -266,7 +266,7 @@ class ImageTest {
       long changed = worker.changedKibibytes("/app/classes.jsa") << 10;
       podman.podman("stop", "-t", "60", container);
 
-      assertThat(changed).isLessThan(Files.size(CLASS_ARCHIVE) / 2);
+      assertThat(changed).isLessThan(Files.size(CLASS_ARCHIVE) / 3);
     }
   }
 
