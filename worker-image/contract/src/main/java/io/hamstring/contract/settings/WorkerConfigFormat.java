@@ -8,6 +8,7 @@ import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Kafka;
+import io.hamstring.contract.settings.WorkerSettings.NewGroupCheck;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
@@ -35,6 +36,8 @@ public final class WorkerConfigFormat {
   private static final String SIDECAR = "sidecar";
   private static final String SCHEMA_REGISTRY = "schema_registry";
   private static final String LOOKUP_TABLES = "lookup_tables";
+  private static final String NEW_GROUP_CHECK = "new_group_check";
+  private static final String EXCUSED_GROUPS = "excused_groups";
   private static final Duration MILLI = Duration.ofMillis(1);
 
   private WorkerConfigFormat() {}
@@ -116,6 +119,10 @@ public final class WorkerConfigFormat {
                                 "depends_on_reader",
                                 table.dependsOnReader() ? true : null))
                     .toList(),
+            NEW_GROUP_CHECK,
+            stage.newGroupCheck() == null
+                ? null
+                : ordered(EXCUSED_GROUPS, stage.newGroupCheck().excusedGroups()),
             "on_poison",
             ordered(
                 "max_attempts",
@@ -313,7 +320,10 @@ public final class WorkerConfigFormat {
         stateMemory(stage),
         stage.flag("state_per_input", false),
         formats,
-        tables);
+        tables,
+        stage.has(NEW_GROUP_CHECK)
+            ? new NewGroupCheck(stage.section(NEW_GROUP_CHECK).texts(EXCUSED_GROUPS))
+            : null);
   }
 
   /**

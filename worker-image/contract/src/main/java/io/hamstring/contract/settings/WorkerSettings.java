@@ -153,6 +153,7 @@ public record WorkerSettings(
    * @param statePerInput whether a stateful custom stage is allowed to read several topics, each of
    *     which has its own state
    * @param formats which keys and values are in the format of a schema registry
+   * @param newGroupCheck null if the worker starts without that check
    */
   public record Stage(
       String name,
@@ -172,7 +173,8 @@ public record WorkerSettings(
       StateMemory stateMemory,
       boolean statePerInput,
       FormatSettings formats,
-      List<LookupTableSettings> lookupTables) {
+      List<LookupTableSettings> lookupTables,
+      NewGroupCheck newGroupCheck) {
 
     /** A stage that processes the records of a partition in order, as fast as it can. */
     public Stage(
@@ -205,7 +207,8 @@ public record WorkerSettings(
           StateMemory.DEFAULT,
           false,
           FormatSettings.NONE,
-          List.of());
+          List.of(),
+          null);
     }
 
     public Stage {
@@ -234,7 +237,32 @@ public record WorkerSettings(
           stateMemory,
           statePerInput,
           formats,
-          lookupTables);
+          lookupTables,
+          newGroupCheck);
+    }
+
+    /** Returns a copy with this check, or without one for null. */
+    public Stage withNewGroupCheck(NewGroupCheck check) {
+      return new Stage(
+          name,
+          type,
+          topicName,
+          group,
+          inputs,
+          outputs,
+          className,
+          concurrency,
+          onPoison,
+          config,
+          startsAsStandby,
+          recordLimits,
+          oldestFirst,
+          onStateMismatch,
+          stateMemory,
+          statePerInput,
+          formats,
+          lookupTables,
+          check);
     }
 
     public Stage withRecordLimits(RecordLimits limits) {
@@ -287,7 +315,8 @@ public record WorkerSettings(
           otherStateMemory,
           hasStatePerInput,
           otherFormats,
-          otherTables);
+          otherTables,
+          newGroupCheck);
     }
 
     /** The most calls of the processor that can run at the same time. */
@@ -324,6 +353,21 @@ public record WorkerSettings(
           .map(Output::topic)
           .distinct()
           .toList();
+    }
+  }
+
+  /**
+   * Makes a worker of a {@code sql} stage wait if its group has neither offsets nor rows in the
+   * offset table, and another group has already applied records that it would read. The operator
+   * omits the check once the user has confirmed the group.
+   *
+   * @param excusedGroups the groups whose rows do not make the worker wait
+   */
+  public record NewGroupCheck(List<String> excusedGroups) {
+
+    /** Sorts the groups, so that equal settings give an equal file. */
+    public NewGroupCheck {
+      excusedGroups = excusedGroups.stream().distinct().sorted().toList();
     }
   }
 

@@ -113,7 +113,8 @@ final class RandomSettings {
             0,
             () ->
                 new LookupTableSettings(
-                    name(), name(), random.nextBoolean(), random.nextBoolean())));
+                    name(), name(), random.nextBoolean(), random.nextBoolean())),
+        null);
   }
 
   private BatchSettings batch() {

@@ -9,6 +9,7 @@ import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.BatchSettings.GroupCommit;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.contract.settings.WorkerSettings.NewGroupCheck;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.Output;
@@ -41,6 +42,22 @@ class WorkerConfigFormatTest {
       assertThat(WorkerConfigFormat.parse(throughYaml(document), Map.of()))
           .as("seed %s through YAML", seed)
           .isEqualTo(settings);
+    }
+  }
+
+  /** A key in the file of an existing stage would restart its workers at an upgrade. */
+  @Test
+  void theNewGroupCheckIsWrittenOnlyIfItIsSet() {
+    var plain = WorkerConfigFormat.parse(minimal(), Map.of());
+    assertThat(plain.stage().newGroupCheck()).isNull();
+    assertThat(mapAt(WorkerConfigFormat.toDocument(plain), "pipeline.stage"))
+        .doesNotContainKey("new_group_check");
+
+    for (var groups : List.of(List.<String>of(), List.of("totals", "archive"))) {
+      var checking = plain.with(plain.stage().withNewGroupCheck(new NewGroupCheck(groups)));
+      var document = throughYaml(WorkerConfigFormat.toDocument(checking));
+
+      assertThat(WorkerConfigFormat.parse(document, Map.of())).isEqualTo(checking);
     }
   }
 

@@ -220,7 +220,8 @@ public final class WorkerSettingsBuilder {
         stateMemory,
         false,
         formats,
-        lookupTables);
+        lookupTables,
+        null);
   }
 
   public WorkerSettings build() {
