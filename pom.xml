@@ -353,6 +353,8 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
+            <!-- The subpackages of a library are internal. -->
+            <excludePackageNames>io.hamstring.stage.*:io.hamstring.kafka.*:io.hamstring.jdbc.*</excludePackageNames>
             <doclint>none</doclint>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>

@@ -1,6 +1,6 @@
 package io.hamstring.operator.stage;
 
-import io.hamstring.kafka.PartitionHandover.Offsets;
+import io.hamstring.kafka.membership.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.util.Comparator;
 import java.util.HashSet;

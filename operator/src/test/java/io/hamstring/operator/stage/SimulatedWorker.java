@@ -11,7 +11,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.kafka.PartitionHandover.Offsets;
+import io.hamstring.kafka.membership.PartitionHandover.Offsets;
 import io.hamstring.operator.stage.SimulatedInput.Log;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.telemetry.ReportParts;

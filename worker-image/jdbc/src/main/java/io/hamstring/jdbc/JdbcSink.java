@@ -1,8 +1,22 @@
 package io.hamstring.jdbc;
 
-import io.hamstring.jdbc.PartitionWriter.Grouping;
-import io.hamstring.jdbc.TransactionProvider.Options;
-import io.hamstring.jdbc.TransactionProvider.Setup;
+import io.hamstring.jdbc.dialect.Dialect;
+import io.hamstring.jdbc.dialect.SqlFailures;
+import io.hamstring.jdbc.offsets.Gap;
+import io.hamstring.jdbc.offsets.PartitionKey;
+import io.hamstring.jdbc.offsets.SinkTables;
+import io.hamstring.jdbc.offsets.Truncation;
+import io.hamstring.jdbc.sink.PartitionWriter;
+import io.hamstring.jdbc.sink.PartitionWriter.Grouping;
+import io.hamstring.jdbc.sink.TableProvisioner;
+import io.hamstring.jdbc.sink.TransactionRunner;
+import io.hamstring.jdbc.sink.TransactionSize;
+import io.hamstring.jdbc.sink.TruncationCheck;
+import io.hamstring.jdbc.transaction.Transaction;
+import io.hamstring.jdbc.transaction.TransactionProvider;
+import io.hamstring.jdbc.transaction.TransactionProvider.Options;
+import io.hamstring.jdbc.transaction.TransactionProvider.Setup;
+import io.hamstring.jdbc.transaction.TransactionProviders;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
@@ -49,15 +63,6 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.Adapter {
-
-  static final int DEFAULT_BATCH_SIZE = 2_000;
-  static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-  static final String DEFAULT_TABLE_PREFIX = "hamstring_";
-
-  /**
-   * The timeout for statements outside of batches. It is longer than {@link Dialect#LOCK_TIMEOUT}.
-   */
-  static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
 
@@ -107,9 +112,9 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
     return new JdbcSink(
         dataSource,
         writer,
-        SinkTables.named(DEFAULT_TABLE_PREFIX),
-        DEFAULT_BATCH_SIZE,
-        DEFAULT_TIMEOUT,
+        SinkTables.named(SinkTables.DEFAULT_PREFIX),
+        TransactionSize.DEFAULT_RECORDS,
+        Transaction.DEFAULT_TIMEOUT,
         Options.DEFAULT);
   }
 
@@ -210,7 +215,7 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
    * 30 seconds, and the valid range is 5 seconds to 1 hour.
    */
   public JdbcSink withTimeout(Duration time) {
-    if (time.compareTo(CHECK_TIMEOUT) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
+    if (time.compareTo(Dialect.CHECK_TIMEOUT) < 0 || time.compareTo(Duration.ofHours(1)) > 0) {
       throw new IllegalArgumentException("withTimeout(...) needs 5 s to 1 h, was " + time);
     }
     return new JdbcSink(dataSource, writer, tables, batchSize, time, options);
@@ -262,7 +267,7 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
   @Override
   public void prepare() throws ProcessorUnavailableException {
     try {
-      new TableProvisioner(dataSource, tables, CHECK_TIMEOUT).createMissing();
+      new TableProvisioner(dataSource, tables, Dialect.CHECK_TIMEOUT).createMissing();
     } catch (SQLException failure) {
       throw SqlFailures.unavailable(failure);
     }
@@ -372,7 +377,8 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
         key ->
             new PartitionWriter(
                 new TransactionRunner(dataSource, transactions, timeout, tracing, options),
-                writer,
+                writer::writeBatch,
+                ObservedWriter.takesSingleRecords(writer),
                 tables,
                 key));
   }
@@ -421,7 +427,7 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
     try {
       return Transaction.run(
           dataSource,
-          CHECK_TIMEOUT,
+          Dialect.CHECK_TIMEOUT,
           transaction -> {
             var connection = transaction.connection();
             transaction.dialect().beginCheck(transaction.session());

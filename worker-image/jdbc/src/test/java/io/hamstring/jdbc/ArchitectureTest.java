@@ -9,6 +9,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.hamstring.architecture.CommonRules;
+import io.hamstring.architecture.PackageDependencies;
 import io.hamstring.architecture.ScannedClasses;
 
 @AnalyzeClasses(
@@ -17,6 +18,17 @@ import io.hamstring.architecture.ScannedClasses;
 class ArchitectureTest {
 
   @ArchTest static final ArchTests COMMON_RULES = ArchTests.in(CommonRules.class);
+
+  @ArchTest
+  static final ArchRule PACKAGES_DEPEND_ONE_WAY =
+      PackageDependencies.in("io.hamstring.jdbc")
+          .allow("dialect")
+          .allow("offsets", "dialect")
+          .allow("transaction", "dialect", "offsets")
+          .allow("sink", "dialect", "offsets", "transaction")
+          .allow("", "dialect", "offsets", "sink", "transaction")
+          .allow("stage", "", "dialect", "offsets", "sink", "transaction")
+          .rule();
 
   @ArchTest
   static final ArchRule STAGES_KNOW_NEITHER_KAFKA_NOR_THE_WORKER =

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.hamstring.broker.TcpRelay;
+import io.hamstring.jdbc.sink.TransactionSize;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
@@ -52,7 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds in every database. Each sink stands for another worker process. */
-abstract class JdbcSinkContract {
+public abstract class JdbcSinkContract {
 
   static final Rewind REWIND_TO_2 = new Rewind(1_000, 2);
 
@@ -82,7 +83,7 @@ abstract class JdbcSinkContract {
     pool.close();
   }
 
-  static void book(InputRecord payment, Connection connection) throws SQLException {
+  public static void book(InputRecord payment, Connection connection) throws SQLException {
     try (var insert = connection.prepareStatement("INSERT INTO booked VALUES (?)")) {
       insert.setLong(1, Long.parseLong(payment.text()));
       insert.execute();

@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hamstring.broker.MySqlServer;
 import io.hamstring.broker.MySqlServer.Product;
+import io.hamstring.jdbc.dialect.BoundStatement;
+import io.hamstring.jdbc.dialect.Dialect;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputPosition;
 import java.io.IOException;
@@ -416,7 +418,7 @@ class MySqlSinkTest extends TruncatedLogContract {
 
     try (var bystander = clerk.getConnection()) {
       var next =
-          JdbcSink.ofRecords(clerk, JdbcSinkContract::book).withTimeout(JdbcSink.CHECK_TIMEOUT);
+          JdbcSink.ofRecords(clerk, JdbcSinkContract::book).withTimeout(Dialect.CHECK_TIMEOUT);
       assertThat(delivered(deliver(next, FIRST))).containsExactly(0L, 1L);
       assertThat(bystander.isValid(5)).isTrue();
     } finally {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** A record of the tests, in partition 0 of the topic {@code payments}. */
-record Payment(
+public record Payment(
     long offset,
     int leaderEpoch,
     byte[] key,
@@ -26,11 +26,12 @@ record Payment(
   static final Partition PARTITION = new Partition("payments", 0);
   static final String TOPIC_ID = "first-id";
 
-  Payment(long offset, int leaderEpoch, byte[] key, byte[] value, List<RecordHeader> headers) {
+  public Payment(
+      long offset, int leaderEpoch, byte[] key, byte[] value, List<RecordHeader> headers) {
     this(offset, leaderEpoch, key, value, headers, Optional.empty());
   }
 
-  static Payment of(long offset, String value) {
+  public static Payment of(long offset, String value) {
     return new Payment(offset, 0, null, value == null ? null : value.getBytes(UTF_8), List.of());
   }
 

@@ -7,6 +7,7 @@ import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.contract.settings.WorkerSettingsBuilder;
+import io.hamstring.jdbc.stage.SqlStageProvider;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.support.StageEnvironment;
 import java.io.IOException;
@@ -25,11 +26,11 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** An empty database of one test. */
-record TestDatabase(String url, String user, DataSource dataSource) {
+public record TestDatabase(String url, String user, DataSource dataSource) {
 
   static final String PASSWORD = "pass word/&?";
 
-  static TestDatabase inMemory() {
+  public static TestDatabase inMemory() {
     var dataSource = new JdbcDataSource();
     dataSource.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     dataSource.setUser("sa");
@@ -59,7 +60,7 @@ record TestDatabase(String url, String user, DataSource dataSource) {
         url, user, new DriverDataSource(url, null, new Properties(), user, PASSWORD));
   }
 
-  static Stage stage(String className, Map<String, Object> config) {
+  public static Stage stage(String className, Map<String, Object> config) {
     return new WorkerSettingsBuilder()
         .name("balances")
         .type(StageType.SQL)

@@ -1,5 +1,6 @@
 package io.hamstring.kafka;
 
+import io.hamstring.kafka.common.KafkaErrorClassifier;
 import io.hamstring.recovery.failure.UnreadableInput;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutput;

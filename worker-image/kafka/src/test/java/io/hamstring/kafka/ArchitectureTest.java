@@ -15,8 +15,8 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.hamstring.architecture.CommonRules;
+import io.hamstring.architecture.PackageDependencies;
 import io.hamstring.architecture.ScannedClasses;
-import io.hamstring.kafka.internals.BrokerConnection;
 import java.util.Set;
 
 @AnalyzeClasses(
@@ -27,12 +27,49 @@ class ArchitectureTest {
   @ArchTest static final ArchTests house = ArchTests.in(CommonRules.class);
 
   @ArchTest
+  static final ArchRule packagesDependOneWay =
+      PackageDependencies.in("io.hamstring.kafka")
+          .allow("runtime")
+          .allow("internals")
+          .allow("metrics", "runtime")
+          .allow("common", "internals")
+          .allow("admin", "common", "runtime")
+          .allow("membership", "admin", "common")
+          .allow("config", "admin", "common", "internals")
+          .allow("changelog", "admin", "common", "consumer", "leader")
+          .allow("", "common", "library", "membership", "runtime")
+          .allow("consumer", "admin", "common", "internals", "leader")
+          .allow("leader", "admin", "common", "config", "internals")
+          .allow("tables", "admin", "common", "config", "consumer", "leader")
+          .allow("producer", "admin", "common", "config", "internals", "runtime")
+          .allow(
+              "library",
+              "admin",
+              "common",
+              "config",
+              "factory",
+              "internals",
+              "membership",
+              "metrics",
+              "runtime")
+          .allow(
+              "factory",
+              "admin",
+              "changelog",
+              "common",
+              "config",
+              "consumer",
+              "leader",
+              "membership",
+              "producer",
+              "runtime",
+              "tables")
+          .rule();
+
+  @ArchTest
   static final ArchRule onlyThreeClassesUseKafkaErrors =
       noClasses()
-          .that(
-              not(
-                  belongTo(
-                      KafkaErrorClassifier.class, AuthorizationHints.class, PollSizeLimit.class)))
+          .that(not(belongTo("KafkaErrorClassifier", "AuthorizationHints", "PollSizeLimit")))
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.kafka.common.errors..");
@@ -43,28 +80,28 @@ class ArchitectureTest {
           .that(
               not(
                   belongTo(
-                      KafkaClientFactory.class,
-                      AdminClients.class,
-                      KafkaOffsetReader.class,
-                      OffsetSnapshotReader.class,
-                      InputTopicDescriber.class,
-                      KafkaTransactionAdmin.class,
-                      BrokerReleases.class,
-                      BrokerConnection.class,
-                      LoginSpeed.class,
-                      CurrentBrokers.class,
-                      CurrentLogEndReader.class,
-                      DepartedInstances.class,
-                      InSyncReplicas.class,
-                      ReleasedPartitions.class,
-                      PredecessorCleanup.class,
-                      PartitionHandover.class,
-                      ChangelogAdmin.class,
-                      TableAdmin.class,
-                      LeaderTracker.class,
-                      SharedAdminClient.class,
-                      DatabaseResume.class,
-                      ClientProperties.class)))
+                      "KafkaClientFactory",
+                      "AdminClients",
+                      "KafkaOffsetReader",
+                      "OffsetSnapshotReader",
+                      "InputTopicDescriber",
+                      "KafkaTransactionAdmin",
+                      "BrokerReleases",
+                      "BrokerConnection",
+                      "LoginSpeed",
+                      "CurrentBrokers",
+                      "CurrentLogEndReader",
+                      "DepartedInstances",
+                      "InSyncReplicas",
+                      "ReleasedPartitions",
+                      "PredecessorCleanup",
+                      "PartitionHandover",
+                      "ChangelogAdmin",
+                      "TableAdmin",
+                      "LeaderTracker",
+                      "SharedAdminClient",
+                      "DatabaseResume",
+                      "ClientProperties")))
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.apache.kafka.clients.admin..");
@@ -92,12 +129,12 @@ class ArchitectureTest {
 
   @ArchTest
   static void theRulesSawTheModule(JavaClasses classes) {
-    new ScannedClasses(classes).haveAtLeast(10, "io.hamstring.kafka");
+    new ScannedClasses(classes).haveAtLeast(10, "io.hamstring.kafka..");
   }
 
-  private static DescribedPredicate<JavaClass> belongTo(Class<?>... types) {
-    var names = Set.of(types).stream().map(Class::getName).toList();
+  private static DescribedPredicate<JavaClass> belongTo(String... simpleNames) {
+    var names = Set.of(simpleNames);
     return describe(
-        "belong to " + names, type -> names.contains(type.getName().replaceFirst("\\$.*", "")));
+        "belong to " + names, type -> names.contains(type.getName().replaceAll(".*\\.|\\$.*", "")));
   }
 }

@@ -2,6 +2,7 @@ package io.hamstring.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.kafka.admin.AdminClients;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;

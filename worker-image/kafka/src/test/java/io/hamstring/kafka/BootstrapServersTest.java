@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.kafka.factory.KafkaClientFactory;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.stage.Partition;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.ChildProcess;
+import io.hamstring.kafka.membership.InstanceFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

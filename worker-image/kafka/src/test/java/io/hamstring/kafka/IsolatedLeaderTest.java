@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.IsolatableBrokers;
+import io.hamstring.kafka.admin.KafkaOffsetReader;
+import io.hamstring.kafka.leader.CurrentLogEndReader;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.stage.Partition;
 import java.io.IOException;

@@ -3,6 +3,9 @@ package io.hamstring.kafka;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.kafka.common.KafkaTypeConverter;
+import io.hamstring.kafka.factory.KafkaClientFactory;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.conformance.TestCluster;
 import io.hamstring.recovery.conformance.TestCluster.TestTimeouts;
@@ -21,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs the conformance tests with a real broker and its own consumer group. */
-final class KafkaTestCluster implements TestCluster {
+public final class KafkaTestCluster implements TestCluster {
 
   private static final AtomicInteger GROUPS = new AtomicInteger();
 
@@ -38,9 +41,9 @@ final class KafkaTestCluster implements TestCluster {
    * @param forgivesOlderEpochs whether the broker accepts commits with an older member epoch if the
    *     partition's own epoch matches
    */
-  record Group(GroupProtocol protocol, boolean isEager, boolean acceptsOlderEpochs) {}
+  public record Group(GroupProtocol protocol, boolean isEager, boolean acceptsOlderEpochs) {}
 
-  KafkaTestCluster(TestKafka kafka, Group kind, Path folder) {
+  public KafkaTestCluster(TestKafka kafka, Group kind, Path folder) {
     this(kafka, kind, folder, "group-" + GROUPS.incrementAndGet());
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.client.KafkaCallException;
 import io.hamstring.recovery.client.OutputRecordRejectedException;
 import io.hamstring.recovery.conformance.TestGroupMember;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.kafka.config.ClientProperties;
+import io.hamstring.kafka.config.SecretFiles;
 import io.hamstring.recovery.client.MemoryBudget;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.broker.ChildProcess;
+import io.hamstring.kafka.membership.InstanceFolder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

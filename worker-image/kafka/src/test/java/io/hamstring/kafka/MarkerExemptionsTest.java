@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.kafka.factory.KafkaClientFactory;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.client.TransactionAdmin;
 import io.hamstring.recovery.client.TransactionAdmin.BrokerKind;
 import io.hamstring.recovery.client.TransactionAdmin.LeaderEpoch;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.contract.settings.WorkerSettingsBuilder;
+import io.hamstring.kafka.factory.KafkaClientFactory;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.client.FeederClient.Offsets;
 import io.hamstring.stage.Partition;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings;
+import io.hamstring.kafka.factory.KafkaClientFactory;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.lookup.TableStores;
 import io.hamstring.recovery.loop.ProcessingLoop;
@@ -25,7 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /** The processing loop with real clients, on a thread of the test's process. */
-final class RunningWorker implements AutoCloseable {
+public final class RunningWorker implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -63,7 +65,7 @@ final class RunningWorker implements AutoCloseable {
     thread.start();
   }
 
-  static RunningWorker copying(TestWorkerSettings settings, Path folder) throws IOException {
+  public static RunningWorker copying(TestWorkerSettings settings, Path folder) throws IOException {
     return new RunningWorker(
         settings, folder, (record, output) -> output.send(record.key(), record.value()));
   }
@@ -77,7 +79,7 @@ final class RunningWorker implements AutoCloseable {
   }
 
   /** Returns the first report that meets the condition. */
-  WorkerReport awaitReport(Predicate<WorkerReport> condition) {
+  public WorkerReport awaitReport(Predicate<WorkerReport> condition) {
     return await().pollInSameThread().atMost(TIMEOUT).until(loop::report, condition);
   }
 

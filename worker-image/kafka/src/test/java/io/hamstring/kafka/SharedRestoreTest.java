@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerRelay;
 import io.hamstring.contract.names.ChangelogTopics;
+import io.hamstring.kafka.admin.KafkaOffsetReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

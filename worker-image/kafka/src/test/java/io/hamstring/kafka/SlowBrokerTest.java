@@ -7,6 +7,7 @@ import io.hamstring.broker.BrokerCluster;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerRelay;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
+import io.hamstring.kafka.admin.KafkaOffsetReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

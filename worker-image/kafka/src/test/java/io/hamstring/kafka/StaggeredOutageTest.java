@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import io.hamstring.broker.BrokerCluster;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.kafka.admin.KafkaOffsetReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerCluster;
 import io.hamstring.broker.BrokerOptions;
+import io.hamstring.kafka.admin.KafkaOffsetReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

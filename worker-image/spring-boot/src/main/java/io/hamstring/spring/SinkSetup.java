@@ -1,7 +1,7 @@
 package io.hamstring.spring;
 
-import io.hamstring.jdbc.TransactionProvider.Options;
-import io.hamstring.jdbc.TransactionProvider.Setup;
+import io.hamstring.jdbc.transaction.TransactionProvider.Options;
+import io.hamstring.jdbc.transaction.TransactionProvider.Setup;
 import io.hamstring.stage.RecordObserver;
 import javax.sql.DataSource;
 import org.springframework.beans.BeanWrapperImpl;

@@ -1,6 +1,6 @@
 package io.hamstring.spring;
 
-import io.hamstring.jdbc.OpenTransaction;
+import io.hamstring.jdbc.transaction.OpenTransaction;
 import io.hamstring.stage.ProcessorUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;

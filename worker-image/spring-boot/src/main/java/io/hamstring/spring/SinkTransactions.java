@@ -1,8 +1,8 @@
 package io.hamstring.spring;
 
 import io.hamstring.jdbc.JdbcSink;
-import io.hamstring.jdbc.OpenTransaction;
-import io.hamstring.jdbc.TransactionProvider;
+import io.hamstring.jdbc.transaction.OpenTransaction;
+import io.hamstring.jdbc.transaction.TransactionProvider;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;

@@ -1,6 +1,6 @@
 package io.hamstring.spring;
 
-import io.hamstring.jdbc.TransactionProvider;
+import io.hamstring.jdbc.transaction.TransactionProvider;
 import javax.sql.DataSource;
 import org.springframework.util.ClassUtils;
 

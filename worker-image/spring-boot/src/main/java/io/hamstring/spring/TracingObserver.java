@@ -2,7 +2,7 @@ package io.hamstring.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.hamstring.jdbc.TransactionProvider;
+import io.hamstring.jdbc.transaction.TransactionProvider;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordHeader;
 import io.micrometer.observation.Observation;

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.hamstring.kafka.RecoveryLogger;
+import io.hamstring.kafka.metrics.RecoveryLogger;
 import io.hamstring.recovery.context.WorkerEvent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

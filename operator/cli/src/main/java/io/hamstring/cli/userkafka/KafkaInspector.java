@@ -2,7 +2,7 @@ package io.hamstring.cli.userkafka;
 
 import io.hamstring.cli.userkafka.KafkaContents.Group;
 import io.hamstring.cli.watch.KafkaConnection;
-import io.hamstring.kafka.CurrentBrokers;
+import io.hamstring.kafka.admin.CurrentBrokers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

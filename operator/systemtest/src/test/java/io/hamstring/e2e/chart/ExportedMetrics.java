@@ -12,7 +12,7 @@ import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.cli.kubelet.KubeletSettings;
 import io.hamstring.cli.kubelet.LocalKubelet;
 import io.hamstring.cli.kubelet.LocalPod;
-import io.hamstring.kafka.LoopMeters;
+import io.hamstring.kafka.metrics.LoopMeters;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;

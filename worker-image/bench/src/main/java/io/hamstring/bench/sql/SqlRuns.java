@@ -14,7 +14,7 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.jdbc.JdbcSink;
-import io.hamstring.jdbc.SqlStageProvider;
+import io.hamstring.jdbc.stage.SqlStageProvider;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.support.StageEnvironment;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.hamstring.worker.http;
 
 import io.hamstring.contract.report.WorkerReport;
-import io.hamstring.kafka.ReportMeters;
+import io.hamstring.kafka.metrics.ReportMeters;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.hamstring.worker.rollout;
 
 import io.hamstring.contract.report.WorkerReport;
-import io.hamstring.kafka.PartitionHandover.Offsets;
+import io.hamstring.kafka.membership.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.hamstring.worker.runtime;
 
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.kafka.KafkaClientFactory;
-import io.hamstring.kafka.RestartCounter;
-import io.hamstring.kafka.SecretFiles;
+import io.hamstring.kafka.config.SecretFiles;
+import io.hamstring.kafka.factory.KafkaClientFactory;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.GroupMembership;
 import io.hamstring.recovery.client.ProducerClient;

@@ -5,7 +5,7 @@ import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.kafka.PartitionHandover;
+import io.hamstring.kafka.membership.PartitionHandover;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.Partition;

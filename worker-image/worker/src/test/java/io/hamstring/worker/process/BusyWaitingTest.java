@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
-import io.hamstring.kafka.KafkaClientFactory;
-import io.hamstring.kafka.RestartCounter;
 import io.hamstring.kafka.SharedKafkaExtension;
 import io.hamstring.kafka.TestKafka;
 import io.hamstring.kafka.TestWorkerSettings;
+import io.hamstring.kafka.factory.KafkaClientFactory;
+import io.hamstring.kafka.membership.RestartCounter;
 import io.hamstring.recovery.loop.ProcessingLoop;
 import io.hamstring.recovery.runtime.WorkerThreads;
 import io.hamstring.stage.Batch;

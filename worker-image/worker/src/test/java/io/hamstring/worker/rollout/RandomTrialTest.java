@@ -12,7 +12,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.kafka.PartitionHandover.Offsets;
+import io.hamstring.kafka.membership.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;

@@ -18,7 +18,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.RecoveryInProgress;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.kafka.PartitionHandover.Offsets;
+import io.hamstring.kafka.membership.PartitionHandover.Offsets;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,0 +1,2 @@
+/** Database transactions, through plain JDBC or a framework. */
+package io.hamstring.jdbc.transaction;

@@ -1,0 +1,2 @@
+/** Checks, creates and reads the changelog topics of stateful stages. */
+package io.hamstring.kafka.changelog;
