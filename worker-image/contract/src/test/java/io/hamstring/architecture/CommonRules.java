@@ -107,12 +107,14 @@ public final class CommonRules {
     return type.getEnclosingClass().map(CommonRules::outermost).orElse(type);
   }
 
+  /** The stage API and its internal package are one slice, because default methods call it. */
   private static SliceAssignment exactPackages() {
     return new SliceAssignment() {
       @Override
       public SliceIdentifier getIdentifierOf(JavaClass type) {
         return type.getPackageName().startsWith("io.hamstring")
-            ? SliceIdentifier.of(type.getPackageName())
+            ? SliceIdentifier.of(
+                type.getPackageName().replaceFirst("(?<=^io.hamstring.stage).internal$", ""))
             : SliceIdentifier.ignore();
       }
 

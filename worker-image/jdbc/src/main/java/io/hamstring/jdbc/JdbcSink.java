@@ -32,7 +32,7 @@ import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
-import io.hamstring.stage.StageInitializer;
+import io.hamstring.stage.internal.StageInitializer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.RecordObserver;
 import io.hamstring.stage.StageContext;
-import io.hamstring.stage.StageInitializer;
+import io.hamstring.stage.internal.StageInitializer;
 import java.sql.Connection;
 import java.util.List;
 

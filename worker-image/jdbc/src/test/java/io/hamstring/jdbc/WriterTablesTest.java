@@ -3,9 +3,9 @@ package io.hamstring.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.LookupTableStore;
 import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.StageContext;
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;

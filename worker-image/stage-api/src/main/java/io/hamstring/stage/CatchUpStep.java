@@ -1,5 +1,7 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.storage.StateEntry;
+
 /**
  * One step of {@link StateSnapshot#towards}, which applies a limited amount of the changes between
  * two snapshots, lowest keys first. The result shares the applied part with the target. It

@@ -1,5 +1,6 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.Utf8;
 import java.util.List;
 import java.util.Optional;
 

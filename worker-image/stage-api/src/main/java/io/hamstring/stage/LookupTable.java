@@ -1,5 +1,9 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.Utf8;
+import io.hamstring.stage.internal.storage.LookupTableStore;
+import io.hamstring.stage.internal.storage.StampedRows;
+import io.hamstring.stage.internal.storage.TableView;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -13,16 +17,10 @@ import java.util.function.BiConsumer;
  * Keep it in a field, and read it while processing records. It is loaded after {@code init}, and
  * reading it earlier throws an {@link IllegalStateException}.
  */
-public final class LookupTable {
-
-  private final LookupTableStore store;
+public final class LookupTable extends TableView {
 
   LookupTable(LookupTableStore store) {
-    this.store = store;
-  }
-
-  LookupTableStore store() {
-    return store;
+    super(store);
   }
 
   public String name() {

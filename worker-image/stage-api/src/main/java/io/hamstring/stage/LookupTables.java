@@ -1,5 +1,6 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;

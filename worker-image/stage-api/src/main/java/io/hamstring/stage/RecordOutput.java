@@ -1,5 +1,8 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.OutputArrays;
+import io.hamstring.stage.internal.StageCall;
+import io.hamstring.stage.internal.StageInitializer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.OutputArrays;
+import io.hamstring.stage.internal.StageCall;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

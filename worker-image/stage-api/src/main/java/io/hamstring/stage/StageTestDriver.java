@@ -1,5 +1,8 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.CallGuard;
+import io.hamstring.stage.internal.OutputCheck;
+import io.hamstring.stage.internal.StageInitializer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,10 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.storage.ExpiredEntries;
+import io.hamstring.stage.internal.storage.PendingTombstones;
+import io.hamstring.stage.internal.storage.StateClock;
+import io.hamstring.stage.internal.storage.StateEntry;
+import io.hamstring.stage.internal.storage.StateTimestamps;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,12 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.RestorableState;
+import io.hamstring.stage.internal.StageCall;
+import io.hamstring.stage.internal.StateLoader;
+import io.hamstring.stage.internal.storage.ImmutableTree;
+import io.hamstring.stage.internal.storage.Leaf;
+import io.hamstring.stage.internal.storage.PendingTombstones;
+import io.hamstring.stage.internal.storage.StateEntry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,10 +17,7 @@ import java.util.function.Predicate;
  * An immutable snapshot of a partition's {@link StateStore} between two batches. A worker rolls
  * back a batch by resuming from an earlier snapshot. Stage code uses this class only in tests.
  */
-public final class StateSnapshot {
-
-  /** What {@link Totals#bytes} counts per entry, besides its changelog key and value. */
-  static final int ENTRY_OVERHEAD = 128;
+public final class StateSnapshot extends RestorableState {
 
   /** The maximum overhead per changelog record in bytes, excluding the stage's key and value. */
   private static final int RECORD_OVERHEAD = 128;
@@ -121,6 +125,11 @@ public final class StateSnapshot {
     public Change(byte[] key, byte[] value) {
       this(key, value, -1);
     }
+
+    private static Change of(StateEntry entry) {
+      var written = entry.written();
+      return new Change(entry.key(), entry.changelogValue(), written == null ? -1 : written.at());
+    }
   }
 
   private StateSnapshot(
@@ -145,8 +154,11 @@ public final class StateSnapshot {
     return loader.snapshot();
   }
 
-  /** Returns a copy with restored changes, which are sorted and have distinct keys. */
-  StateSnapshot merged(List<StateEntry> changes) {
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected StateSnapshot merged(List<StateEntry> changes) {
     var replaced = new ArrayList<StateEntry>();
     var merged = tree.merged(changes, replaced::add);
     var sum = totals;
@@ -163,10 +175,10 @@ public final class StateSnapshot {
   }
 
   /**
-   * Shrinks a restored snapshot by up to approximately {@code bytes} by dropping expired entries.
-   * Their keys are retained until the tombstones are written. The checksum does not change.
+   * @hidden used by the worker
    */
-  StateSnapshot packExpired(long bytes) {
+  @Override
+  protected StateSnapshot packExpired(long bytes) {
     var expired = expiry.oldestExpired(this, bytes);
     if (expired.isEmpty()) {
       return this;
@@ -219,7 +231,7 @@ public final class StateSnapshot {
     tree.visitChangesSince(
         earlier.tree,
         (before, after) -> {
-          changes.accept(after == null ? new Change(before.key(), null) : after.asChange());
+          changes.accept(after == null ? new Change(before.key(), null) : Change.of(after));
           return true;
         });
   }
@@ -233,7 +245,7 @@ public final class StateSnapshot {
   public void visitUnchangedSince(
       StateSnapshot earlier, byte[] fromKey, Predicate<Change> visitor) {
     tree.visitFrom(
-        fromKey, entry -> !earlier.tree.contains(entry) || visitor.test(entry.asChange()));
+        fromKey, entry -> !earlier.tree.contains(entry) || visitor.test(Change.of(entry)));
   }
 
   /**
@@ -339,7 +351,11 @@ public final class StateSnapshot {
     return expiry;
   }
 
-  ImmutableTree tree() {
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected ImmutableTree tree() {
     return tree;
   }
 

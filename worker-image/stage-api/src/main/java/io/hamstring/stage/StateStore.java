@@ -1,5 +1,8 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.StageCall;
+import io.hamstring.stage.internal.Utf8;
+import io.hamstring.stage.internal.storage.StateEntry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.BiConsumer;

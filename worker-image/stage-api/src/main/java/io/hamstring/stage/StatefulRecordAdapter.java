@@ -1,5 +1,6 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.StageInitializer;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

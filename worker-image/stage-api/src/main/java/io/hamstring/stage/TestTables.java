@@ -1,5 +1,6 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

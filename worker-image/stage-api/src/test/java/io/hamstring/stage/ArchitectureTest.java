@@ -9,6 +9,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.hamstring.architecture.CommonRules;
+import io.hamstring.architecture.PackageDependencies;
 import io.hamstring.architecture.ScannedClasses;
 import io.hamstring.architecture.SideEffectRules;
 
@@ -18,9 +19,17 @@ import io.hamstring.architecture.SideEffectRules;
     importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-  private static final String STAGE = "io.hamstring.stage";
+  private static final String STAGE = "io.hamstring.stage..";
 
   @ArchTest static final ArchTests commonRules = ArchTests.in(CommonRules.class);
+
+  @ArchTest
+  static final ArchRule theStorageEngineKnowsNoStage =
+      PackageDependencies.in("io.hamstring.stage")
+          .allow("internal.storage")
+          .allow("internal", "", "internal.storage")
+          .allow("", "internal", "internal.storage")
+          .rule();
 
   @ArchTest
   static final ArchRule usesNoClockRandomOrEnvironment =

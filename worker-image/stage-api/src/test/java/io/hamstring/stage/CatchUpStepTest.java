@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.hamstring.stage.StateSnapshot.Change;
+import io.hamstring.stage.internal.storage.StateEntry;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Random;
@@ -28,9 +29,10 @@ class CatchUpStepTest {
       next.changesSince(logged, written::add);
 
       // A skipped change would make the last step too large.
-      assertThat(written).hasSizeBetween(1, STEP_BYTES / StateSnapshot.ENTRY_OVERHEAD);
+      assertThat(written).hasSizeBetween(1, STEP_BYTES / StateEntry.OVERHEAD);
       for (var change : written) {
-        var stageKey = StateEntry.restored(change).stageKey();
+        var stageKey =
+            StateEntry.restored(change.key(), change.value(), change.writtenAt()).stageKey();
         assertThat(next.open().get(stageKey)).isEqualTo(target.open().get(stageKey));
       }
       logged = next;

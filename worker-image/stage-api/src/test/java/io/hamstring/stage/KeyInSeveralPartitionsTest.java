@@ -3,6 +3,7 @@ package io.hamstring.stage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

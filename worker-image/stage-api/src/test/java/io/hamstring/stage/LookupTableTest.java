@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hamstring.stage.internal.storage.LookupTableStore;
+import io.hamstring.stage.internal.storage.StampedRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.stage.StateSnapshot.Change;
+import io.hamstring.stage.internal.StateLoader;
+import io.hamstring.stage.internal.storage.Keys;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.hamstring.worker;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
-import io.hamstring.stage.CallGuard;
+import io.hamstring.stage.internal.CallGuard;
 import io.hamstring.support.MemoryLimitCheck;
 import io.hamstring.worker.config.ConfigFile;
 import io.hamstring.worker.runtime.CommonPoolSize;

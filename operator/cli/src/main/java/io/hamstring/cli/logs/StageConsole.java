@@ -2,7 +2,7 @@ package io.hamstring.cli.logs;
 
 import com.google.common.base.Ascii;
 import io.hamstring.contract.PrintableText;
-import io.hamstring.stage.CallGuard;
+import io.hamstring.stage.internal.CallGuard;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.hamstring.stage.CallGuard;
+import io.hamstring.stage.internal.CallGuard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

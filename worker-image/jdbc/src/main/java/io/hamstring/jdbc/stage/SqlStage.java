@@ -16,7 +16,7 @@ import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
-import io.hamstring.stage.StageInitializer;
+import io.hamstring.stage.internal.StageInitializer;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.hamstring.recovery.lookup;
 
 import io.hamstring.recovery.client.TableClient;
 import io.hamstring.recovery.client.TableUnavailableException;
-import io.hamstring.stage.LookupTableStore;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.hamstring.recovery.lookup;
 
 import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.recovery.client.TableClient;
-import io.hamstring.stage.LookupTableStore;
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**

@@ -2,8 +2,8 @@ package io.hamstring.recovery.lookup;
 
 import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.recovery.client.TableClient;
-import io.hamstring.stage.LookupTableStore;
 import io.hamstring.stage.LookupTables;
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 

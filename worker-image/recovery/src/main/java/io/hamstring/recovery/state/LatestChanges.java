@@ -1,7 +1,7 @@
 package io.hamstring.recovery.state;
 
-import io.hamstring.stage.StateLoader;
 import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.StateLoader;
 
 /**
  * Collects the last value of each key of a changelog within a limited memory. A store may once have

@@ -3,7 +3,7 @@ package io.hamstring.worker.stage.sidecar;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hamstring.stage.LookupTable;
-import io.hamstring.stage.LookupTableStore;
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import io.hamstring.support.runtime.HttpServers;
 import io.hamstring.support.runtime.RequestThreads;
 import java.io.IOException;

@@ -1,26 +1,26 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.util.Arrays;
 
 /** An immutable list of the timestamps of a partition's latest records, newest record first. */
-record StateTimestamps(long latest, StateTimestamps earlier, int count) {
+public record StateTimestamps(long latest, StateTimestamps earlier, int count) {
 
-  static final StateTimestamps NONE = new StateTimestamps(-1, null, 0);
+  public static final StateTimestamps NONE = new StateTimestamps(-1, null, 0);
 
   /** The smallest sample whose median tolerates two incorrect timestamps. */
-  static final int RECENT_RECORDS = 5;
+  public static final int RECENT_RECORDS = 5;
 
-  StateTimestamps plus(long timestamp) {
+  public StateTimestamps plus(long timestamp) {
     return new StateTimestamps(timestamp, this, count + 1);
   }
 
   /** A timestamp that three quarters of the records have reached. */
-  long lowerQuartile() {
+  public long lowerQuartile() {
     return sorted(count)[count / 4];
   }
 
   /** The median timestamp of the last {@link #RECENT_RECORDS} records. */
-  long recentMedian() {
+  public long recentMedian() {
     return sorted(RECENT_RECORDS)[RECENT_RECORDS / 2];
   }
 

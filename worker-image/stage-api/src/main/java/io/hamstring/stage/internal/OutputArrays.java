@@ -1,5 +1,7 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.RecordHeader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,17 +9,17 @@ import java.util.List;
  * Copies the arrays that a stage passes for an output, because the output is written later and the
  * stage may reuse them. The arrays of the input record never change, and are not copied.
  */
-final class OutputArrays {
+public final class OutputArrays {
 
   private OutputArrays() {}
 
-  static byte[] copy(byte[] bytes, InputRecord source) {
+  public static byte[] copy(byte[] bytes, InputRecord source) {
     return bytes == null || bytes == source.value() || bytes == source.key()
         ? bytes
         : bytes.clone();
   }
 
-  static List<RecordHeader> copy(List<RecordHeader> headers, InputRecord source) {
+  public static List<RecordHeader> copy(List<RecordHeader> headers, InputRecord source) {
     if (headers.isEmpty()) {
       return List.of();
     }

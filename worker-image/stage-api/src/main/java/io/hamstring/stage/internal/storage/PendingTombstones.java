@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * @param checksum the sum of the entry checksums in this part
  * @param rest the remaining parts, or null
  */
-record PendingTombstones(byte[] keys, int count, long checksum, PendingTombstones rest) {
+public record PendingTombstones(byte[] keys, int count, long checksum, PendingTombstones rest) {
 
   private static final int PART_BYTES = 256 << 10;
 
@@ -21,7 +21,7 @@ record PendingTombstones(byte[] keys, int count, long checksum, PendingTombstone
   private static final int RECORD_BYTES = 32;
 
   /** Adds entries to {@code earlier}, which may be null. */
-  static PendingTombstones of(List<StateEntry> entries, PendingTombstones earlier) {
+  public static PendingTombstones of(List<StateEntry> entries, PendingTombstones earlier) {
     var parts = earlier;
     int from = 0;
     long bytes = 0;
@@ -44,12 +44,12 @@ record PendingTombstones(byte[] keys, int count, long checksum, PendingTombstone
   }
 
   /** The size of an entry in packed form. */
-  static int bytesOf(StateEntry entry) {
+  public static int bytesOf(StateEntry entry) {
     return Integer.BYTES + entry.keyLength();
   }
 
   /** Visits the keys of this part. */
-  void forEachKey(Consumer<byte[]> visitor) {
+  public void forEachKey(Consumer<byte[]> visitor) {
     var packed = ByteBuffer.wrap(keys);
     while (packed.hasRemaining()) {
       var key = new byte[packed.getInt()];

@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * ImmutableTree#merged merged} into a tree. That is several times faster than applying each change
  * to a random leaf.
  */
-final class ChangeChunk {
+public final class ChangeChunk {
 
   /** The objects of a collected change, and its share of the arrays that sorting requires. */
   private static final int CHANGE_BYTES = 64;
@@ -31,12 +31,12 @@ final class ChangeChunk {
     return change.memory() + CHANGE_BYTES;
   }
 
-  void add(StateEntry change) {
+  public void add(StateEntry change) {
     changes.add(change);
     memory += memoryOf(change);
   }
 
-  long memory() {
+  public long memory() {
     return memory;
   }
 
@@ -44,12 +44,12 @@ final class ChangeChunk {
    * Whether the chunk should be merged now. It grows with the tree, so that a load copies each
    * entry only a few times.
    */
-  boolean isDue(long treeMemory) {
+  public boolean isDue(long treeMemory) {
     return memory >= Math.max(MIN_BYTES, treeMemory);
   }
 
   /** Empties the chunk, and passes on the last change of each key in sorted slices. */
-  void drain(Consumer<List<StateEntry>> slices) {
+  public void drain(Consumer<List<StateEntry>> slices) {
     drain((earlier, change) -> change, slices);
   }
 

@@ -1,5 +1,9 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.PartialResult;
+import io.hamstring.stage.Partition;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -7,14 +11,14 @@ import java.util.Set;
  * Tracks one stage call for a batch to detect late results. A record's output accepts results until
  * the entire batch completes. Can be queried from any thread.
  */
-final class StageCall {
+public final class StageCall {
 
-  static final String SEND = "send a record";
-  static final String REJECT = "reject a record";
-  static final String CHANGE_STATE = "change the state";
+  public static final String SEND = "send a record";
+  public static final String REJECT = "reject a record";
+  public static final String CHANGE_STATE = "change the state";
 
   /** The placeholder for code that runs outside a {@link CallGuard}. This call never ends. */
-  static final StageCall NONE = new StageCall(null, null, null);
+  public static final StageCall NONE = new StageCall(null, null, null);
 
   private static final ThreadLocal<StageCall> RUNNING = ThreadLocal.withInitial(() -> NONE);
 
@@ -63,7 +67,7 @@ final class StageCall {
   }
 
   /** The call that runs on this thread, or {@link #NONE}. */
-  static StageCall current() {
+  public static StageCall current() {
     return RUNNING.get();
   }
 
@@ -85,7 +89,7 @@ final class StageCall {
    *
    * @throws IllegalStateException if the result is lost and no other call is running on this thread
    */
-  boolean accepts(String action, InputRecord record) {
+  public boolean accepts(String action, InputRecord record) {
     var ended = failures;
     if (ended != null && !ended.include(record)) {
       reportLoss(action);
@@ -98,7 +102,7 @@ final class StageCall {
    * until the call has returned. A later change is reported as lost. It is not reported if any
    * record failed, because the change might belong to that record.
    */
-  boolean accepts(String action) {
+  public boolean accepts(String action) {
     var ended = failures;
     if (Failures.NO_RECORD.equals(ended)) {
       reportLoss(action);

@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -13,13 +13,13 @@ import java.util.List;
  * position of each entry (two bytes each), and then the {@linkplain StateEntry entries} in key
  * order.
  */
-final class Leaf {
+public final class Leaf {
 
   /**
    * The maximum size of a leaf with several entries. Each change copies a leaf, so larger leaves
    * would make writes slower. An entry takes at least four bytes, so the count fits in one byte.
    */
-  static final int MAX_BYTES = 1024;
+  public static final int MAX_BYTES = 1024;
 
   /** A leaf that shrinks below this size is merged with a neighbour. */
   static final int MIN_BYTES = MAX_BYTES / 3;

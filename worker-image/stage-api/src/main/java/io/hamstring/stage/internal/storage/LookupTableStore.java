@@ -1,12 +1,12 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The rows behind a {@link LookupTable}. Used by the worker, not by stage code. One thread writes,
- * and any number of threads read without locks.
+ * The rows behind a {@code LookupTable}. One thread writes, and any number of threads read without
+ * locks.
  *
  * <p>Within a partition, a key's later record wins. Across partitions, the later timestamp wins,
  * and then the higher partition. Tombstones take part in that ranking only during the load.
@@ -59,8 +59,8 @@ public final class LookupTableStore {
   }
 
   /** A number that is higher after each change of the table. */
-  public static long versionOf(LookupTable table) {
-    return table.store().version;
+  public static long versionOf(TableView table) {
+    return table.store.version;
   }
 
   public boolean isLoaded() {
@@ -204,13 +204,13 @@ public final class LookupTableStore {
   }
 
   /** A copy of the value, or null. */
-  byte[] find(byte[] key) {
+  public byte[] find(byte[] key) {
     var current = loaded();
     var row = key == null ? null : current.find(key);
     return row == null ? null : StampedRows.valueOf(row);
   }
 
-  void visitFrom(byte[] key, Predicate<StateEntry> visitor) {
+  public void visitFrom(byte[] key, Predicate<StateEntry> visitor) {
     loaded().visitFrom(key, visitor);
   }
 

@@ -1,6 +1,10 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
-/** Calls the {@code init} method of a stage. Used by the worker, not by stage code. */
+import io.hamstring.stage.Initializable;
+import io.hamstring.stage.LookupTables;
+import io.hamstring.stage.StageContext;
+
+/** Calls the {@code init} method of a stage. */
 public final class StageInitializer {
 
   /** Marks a Hamstring class that passes each {@code init} method on to the stage that it wraps. */

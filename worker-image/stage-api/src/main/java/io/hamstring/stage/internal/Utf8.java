@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /** Decodes text without losing bytes. */
-final class Utf8 {
+public final class Utf8 {
 
   private static final char REPLACEMENT = '\ufffd';
 
@@ -17,7 +17,7 @@ final class Utf8 {
    *
    * @param ifInvalid creates the exception to throw if the bytes are not valid UTF-8
    */
-  static String decode(byte[] bytes, Supplier<RuntimeException> ifInvalid) {
+  public static String decode(byte[] bytes, Supplier<RuntimeException> ifInvalid) {
     if (bytes == null) {
       return null;
     }

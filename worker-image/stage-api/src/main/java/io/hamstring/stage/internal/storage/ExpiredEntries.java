@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
@@ -7,7 +7,7 @@ import java.util.function.Predicate;
  * The entries of a tree that expire at or before a time. Visits skip the children that have no such
  * entry, and end when the visitor returns false.
  */
-record ExpiredEntries(ImmutableTree tree, long until) {
+public record ExpiredEntries(ImmutableTree tree, long until) {
 
   /** The child of a node, or the entry of a leaf, that expires next within that node or leaf. */
   private record Next(long expiresAt, Object parent, int index) implements Comparable<Next> {
@@ -18,12 +18,12 @@ record ExpiredEntries(ImmutableTree tree, long until) {
     }
   }
 
-  ExpiredEntries {
+  public ExpiredEntries {
     until = Math.min(until, StateEntry.NEVER - 1);
   }
 
   /** Visits in key order, which is several times faster than {@link #visitOldestFirst}. */
-  void visit(Predicate<StateEntry> visitor) {
+  public void visit(Predicate<StateEntry> visitor) {
     visit(tree.root(), visitor);
   }
 
@@ -43,7 +43,7 @@ record ExpiredEntries(ImmutableTree tree, long until) {
     return true;
   }
 
-  void visitOldestFirst(Predicate<StateEntry> visitor) {
+  public void visitOldestFirst(Predicate<StateEntry> visitor) {
     var queue = new PriorityQueue<Next>();
     offerNext(queue, tree.root(), Long.MIN_VALUE, -1);
     while (!queue.isEmpty()) {

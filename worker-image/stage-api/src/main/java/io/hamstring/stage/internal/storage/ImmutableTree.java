@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.util.Collections;
 import java.util.List;
@@ -11,10 +11,10 @@ import java.util.function.Predicate;
  * lookups are dominated by cache misses, and its leaves contain the entries' bytes because objects
  * would take more memory than the entries themselves.
  */
-final class ImmutableTree {
+public final class ImmutableTree {
 
   /** Only a tree without entries has an empty leaf. */
-  static final ImmutableTree EMPTY = new ImmutableTree(TreeNode.of(1, List.of(Leaf.EMPTY)));
+  public static final ImmutableTree EMPTY = new ImmutableTree(TreeNode.of(1, List.of(Leaf.EMPTY)));
 
   private final TreeNode root;
 
@@ -39,12 +39,12 @@ final class ImmutableTree {
     return root;
   }
 
-  boolean hasExpiringEntries() {
+  public boolean hasExpiringEntries() {
     return root.earliestExpiry() != StateEntry.NEVER;
   }
 
   /** The entry with this key, or null. */
-  StateEntry find(byte[] key) {
+  public StateEntry find(byte[] key) {
     Object child = root;
     while (child instanceof TreeNode node) {
       child = node.child(node.childFor(key));
@@ -54,7 +54,7 @@ final class ImmutableTree {
   }
 
   /** Visits the entries from {@code key} on, in order, until the visitor returns false. */
-  void visitFrom(byte[] key, Predicate<StateEntry> visitor) {
+  public void visitFrom(byte[] key, Predicate<StateEntry> visitor) {
     var cursor = new TreeCursor(root, key);
     boolean continues = true;
     while (continues && cursor.hasMore()) {
@@ -67,7 +67,7 @@ final class ImmutableTree {
   }
 
   /** Returns a copy with the entry, or without its key if it is a tombstone. */
-  ImmutableTree with(StateEntry change) {
+  public ImmutableTree with(StateEntry change) {
     return withRoot(apply(root, change.key(), change));
   }
 
@@ -105,7 +105,7 @@ final class ImmutableTree {
    * @param changes sorted entries and tombstones with distinct keys
    * @param replaced receives each entry that a change overwrites or deletes
    */
-  ImmutableTree merged(List<StateEntry> changes, Consumer<StateEntry> replaced) {
+  public ImmutableTree merged(List<StateEntry> changes, Consumer<StateEntry> replaced) {
     return changes.isEmpty()
         ? this
         : withRoot(TreeNode.of(root.height(), merge(root, changes, replaced)));
@@ -143,7 +143,7 @@ final class ImmutableTree {
    * Returns a tree with this tree's entries below {@code key}, and the entries of {@code upper}
    * from that key on. It shares almost all of its memory with the two trees.
    */
-  ImmutableTree joinedAt(byte[] key, ImmutableTree upper) {
+  public ImmutableTree joinedAt(byte[] key, ImmutableTree upper) {
     int height = Math.max(root.height(), upper.root.height());
     return withRoot(
         TreeNode.of(height, join(raised(root, height), key, raised(upper.root, height))));
@@ -174,13 +174,13 @@ final class ImmutableTree {
   }
 
   /** Whether {@link #visitChangesSince} would omit this entry of a later tree. */
-  boolean contains(StateEntry entry) {
+  public boolean contains(StateEntry entry) {
     var own = find(entry.key());
     return own != null && own.isSameAs(entry);
   }
 
   /** Receives one difference between two trees. */
-  interface ChangeVisitor {
+  public interface ChangeVisitor {
 
     /**
      * Returns whether to continue.
@@ -195,7 +195,7 @@ final class ImmutableTree {
    * Reports in key order how this tree differs from an earlier one. Shared nodes and leaves are not
    * read, so the time depends on the number of changes and not on the size.
    */
-  void visitChangesSince(ImmutableTree earlier, ChangeVisitor visitor) {
+  public void visitChangesSince(ImmutableTree earlier, ChangeVisitor visitor) {
     var before = new TreeCursor(earlier.root, Keys.LOWEST);
     var after = new TreeCursor(root, Keys.LOWEST);
     boolean continues = true;

@@ -1,5 +1,9 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
+import io.hamstring.stage.Batch;
+import io.hamstring.stage.PartialResult;
+import io.hamstring.stage.Partition;
+import io.hamstring.stage.StageTestDriver;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;

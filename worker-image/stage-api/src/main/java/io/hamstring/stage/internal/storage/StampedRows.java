@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.util.Arrays;
 import java.util.Comparator;
@@ -7,7 +7,7 @@ import java.util.Comparator;
  * The format of a lookup table's entries. An entry's content is the record's partition with a flag
  * for a tombstone, its timestamp, and its value. Both numbers are {@link Varints}.
  */
-final class StampedRows {
+public final class StampedRows {
 
   /** Orders the records of one key in different partitions. The greatest is the key's row. */
   static final Comparator<StateEntry> PRECEDENCE =
@@ -21,7 +21,7 @@ final class StampedRows {
    * @param value null for a tombstone
    * @param timestamp negative if the record has none
    */
-  static StateEntry of(byte[] key, byte[] value, int partition, long timestamp) {
+  public static StateEntry of(byte[] key, byte[] value, int partition, long timestamp) {
     long origin = (long) partition << 1 | (value == null ? 1 : 0);
     long time = Math.max(0, timestamp);
     int length = value == null ? 0 : value.length;
@@ -46,7 +46,7 @@ final class StampedRows {
   }
 
   /** A copy of the record's value. */
-  static byte[] valueOf(StateEntry row) {
+  public static byte[] valueOf(StateEntry row) {
     int start = Varints.skip(row.leaf(), Varints.skip(row.leaf(), row.contentStart()));
     return Arrays.copyOfRange(row.leaf(), start, row.end());
   }

@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,7 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
+import io.hamstring.stage.Destinations;
+import io.hamstring.stage.OutputRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -7,10 +9,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Fails a test if a worker would reject one of the output records. */
-final class OutputCheck {
+public final class OutputCheck {
 
   /** The default of the producer's {@code max.request.size}. */
-  static final int MAX_RECORD_BYTES = 1 << 20;
+  public static final int MAX_RECORD_BYTES = 1 << 20;
 
   private static final Pattern TOPIC_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}");
 
@@ -26,7 +28,7 @@ final class OutputCheck {
   }
 
   /** Creates a check for a test that declares the stage's output topics. */
-  static OutputCheck of(List<String> outputTopics) {
+  public static OutputCheck of(List<String> outputTopics) {
     return new OutputCheck(outputTopics, true, MAX_RECORD_BYTES);
   }
 
@@ -34,20 +36,20 @@ final class OutputCheck {
    * Creates a check for a test that declares no output topics. Rejects only outputs that are always
    * invalid.
    */
-  static OutputCheck ofAnyPipeline() {
+  public static OutputCheck ofAnyPipeline() {
     return new OutputCheck(List.of(), false, Integer.MAX_VALUE);
   }
 
-  void allow(List<String> topics) {
+  public void allow(List<String> topics) {
     existingTopics.addAll(topics);
   }
 
-  void limitTo(int bytes) {
+  public void limitTo(int bytes) {
     maxBytes = bytes;
   }
 
   /** Validates the outputs, and returns them with the topics to which a worker would write them. */
-  List<OutputRecord> routed(List<OutputRecord> outputs) {
+  public List<OutputRecord> routed(List<OutputRecord> outputs) {
     var routed = new ArrayList<OutputRecord>();
     for (var output : outputs) {
       if (output.size() > maxBytes) {

@@ -1,8 +1,16 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.LookupTables;
+import io.hamstring.stage.RecordOutput;
+import io.hamstring.stage.RecordProcessor;
+import io.hamstring.stage.StageContext;
+import io.hamstring.stage.StageTestDriver;
+import io.hamstring.stage.StateStore;
+import io.hamstring.stage.StatefulRecordProcessor;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;

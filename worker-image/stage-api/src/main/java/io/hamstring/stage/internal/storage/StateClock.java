@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 /**
  * Tracks how long a worker has held a store's entries. Times are monotonic milliseconds since the
@@ -8,29 +8,29 @@ package io.hamstring.stage;
  * @param longestTimeToLive the longest TTL written since the first use, or 0
  * @param nextSearchAt the earliest time of the next scan for expired entries
  */
-record StateClock(Long origin, long now, long longestTimeToLive, long nextSearchAt) {
+public record StateClock(Long origin, long now, long longestTimeToLive, long nextSearchAt) {
 
-  static final StateClock UNUSED = new StateClock(null, 0, 0, 0);
+  public static final StateClock UNUSED = new StateClock(null, 0, 0, 0);
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  StateClock at(long nanos) {
+  public StateClock at(long nanos) {
     long start = origin == null ? nanos : origin;
     return new StateClock(
         start, (nanos - start) / NANOS_PER_MILLI, longestTimeToLive, nextSearchAt);
   }
 
-  StateClock afterWriting(long timeToLive) {
+  public StateClock afterWriting(long timeToLive) {
     return timeToLive <= longestTimeToLive
         ? this
         : new StateClock(origin, now, timeToLive, nextSearchAt);
   }
 
-  StateClock pausingSearch(long millis) {
+  public StateClock pausingSearch(long millis) {
     return new StateClock(origin, now, longestTimeToLive, now + millis);
   }
 
-  boolean maySearch() {
+  public boolean maySearch() {
     return now >= nextSearchAt;
   }
 
@@ -39,7 +39,7 @@ record StateClock(Long origin, long now, long longestTimeToLive, long nextSearch
    * earlier releases have no write time from which to derive the TTL, so they are assumed to have
    * the longest TTL seen so far.
    */
-  boolean hasHeld(StateEntry entry) {
+  public boolean hasHeld(StateEntry entry) {
     var written = entry.written();
     return written == null
         ? longestTimeToLive > 0 && now >= longestTimeToLive

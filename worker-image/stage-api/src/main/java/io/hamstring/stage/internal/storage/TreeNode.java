@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 /** Stores numbers in seven bits per byte, lowest bits first. A negative number takes ten bytes. */
 final class Varints {

@@ -1,11 +1,15 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal;
 
+import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.storage.ChangeChunk;
+import io.hamstring.stage.internal.storage.Keys;
+import io.hamstring.stage.internal.storage.StateEntry;
 import java.util.ArrayList;
 import java.util.function.Predicate;
 
 /**
- * Builds a {@link StateSnapshot} from changelog records. Used by the worker, not by stage code.
- * Each operation works in small steps, so that it never holds two copies of the store.
+ * Builds a {@link StateSnapshot} from changelog records. Each operation works in small steps, so
+ * that it never holds two copies of the store.
  */
 public final class StateLoader {
 
@@ -17,7 +21,7 @@ public final class StateLoader {
 
   /** Applies the next changelog record. */
   public void add(StateSnapshot.Change change) {
-    chunk.add(StateEntry.restored(change));
+    chunk.add(StateEntry.restored(change.key(), change.value(), change.writtenAt()));
     if (chunk.isDue(content.totals().memory())) {
       compact();
     }
@@ -30,7 +34,7 @@ public final class StateLoader {
 
   /** Releases the additional memory of the records that were added last. */
   public void compact() {
-    chunk.drain(slice -> content = content.merged(slice));
+    chunk.drain(slice -> content = restorable().merged(slice));
   }
 
   /** Drops the entries whose changelog keys match. */
@@ -40,7 +44,7 @@ public final class StateLoader {
     var tombstones = new ArrayList<StateEntry>();
     do {
       tombstones.clear();
-      content
+      restorable()
           .tree()
           .visitFrom(
               from,
@@ -50,7 +54,7 @@ public final class StateLoader {
                 }
                 return tombstones.size() < KEYS_PER_STEP;
               });
-      content = content.merged(tombstones);
+      content = restorable().merged(tombstones);
       from = tombstones.isEmpty() ? null : tombstones.get(tombstones.size() - 1).key();
     } while (from != null);
   }
@@ -64,12 +68,16 @@ public final class StateLoader {
     long before;
     do {
       before = memory();
-      content = content.packExpired(Math.min(before - maxMemory, PACKED_BYTES_PER_STEP));
+      content = restorable().packExpired(Math.min(before - maxMemory, PACKED_BYTES_PER_STEP));
     } while (memory() < before);
   }
 
   public StateSnapshot snapshot() {
     compact();
+    return content;
+  }
+
+  private RestorableState restorable() {
     return content;
   }
 }

@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 /**
  * A position in an {@link ImmutableTree} that moves in key order. It points to an entry, or to a

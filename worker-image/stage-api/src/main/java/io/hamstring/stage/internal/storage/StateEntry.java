@@ -1,4 +1,4 @@
-package io.hamstring.stage;
+package io.hamstring.stage.internal.storage;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -16,7 +16,10 @@ import java.util.zip.CRC32C;
  * <p>In the changelog, the key is one byte for the entry type, followed by the stage's key. The
  * value is one byte for the format version, eight for the expiry time, and then the content.
  */
-final class StateEntry {
+public final class StateEntry {
+
+  /** What {@link #bytes} counts per entry, besides its changelog key and value. */
+  public static final int OVERHEAD = 128;
 
   /**
    * The write times of an expiring entry.
@@ -24,12 +27,12 @@ final class StateEntry {
    * @param at the timestamp of the newest record that wrote the entry
    * @param heldSince the {@link StateClock} time at which this worker wrote or restored the entry
    */
-  record Written(long at, long heldSince) {}
+  public record Written(long at, long heldSince) {}
 
   /** The first byte of every key that the stage writes, as opposed to the store's internal keys. */
   static final byte OF_STAGE = 'k';
 
-  static final long NEVER = Long.MAX_VALUE;
+  public static final long NEVER = Long.MAX_VALUE;
 
   private static final byte VERSION = 1;
   private static final int HEADER = 1 + Long.BYTES;
@@ -62,11 +65,11 @@ final class StateEntry {
     this.end = end;
   }
 
-  static StateEntry lasting(byte[] key, byte[] content) {
+  public static StateEntry lasting(byte[] key, byte[] content) {
     return expiring(key, content, NEVER, null);
   }
 
-  static StateEntry expiring(byte[] key, byte[] content, long expiresAt, Written written) {
+  public static StateEntry expiring(byte[] key, byte[] content, long expiresAt, Written written) {
     return encode(key, HAS_HEADER, expiresAt, written, content, 0);
   }
 
@@ -76,20 +79,19 @@ final class StateEntry {
   }
 
   /** A change that removes the key. A tree never contains it. */
-  static StateEntry tombstone(byte[] key) {
+  public static StateEntry tombstone(byte[] key) {
     return encode(key, IS_TOMBSTONE, NEVER, null, Keys.LOWEST, 0);
   }
 
-  static StateEntry restored(StateSnapshot.Change change) {
-    var value = change.value();
+  /** Parses a changelog record. {@code writtenAt} is negative if it is unknown. */
+  public static StateEntry restored(byte[] key, byte[] value, long writtenAt) {
     if (value == null) {
-      return tombstone(change.key());
+      return tombstone(key);
     }
-    var written = change.writtenAt() < 0 ? null : new Written(change.writtenAt(), 0);
+    var written = writtenAt < 0 ? null : new Written(writtenAt, 0);
     return value.length >= HEADER && value[0] == VERSION
-        ? encode(
-            change.key(), HAS_HEADER, ByteBuffer.wrap(value).getLong(1), written, value, HEADER)
-        : encode(change.key(), 0, NEVER, written, value, 0);
+        ? encode(key, HAS_HEADER, ByteBuffer.wrap(value).getLong(1), written, value, HEADER)
+        : encode(key, 0, NEVER, written, value, 0);
   }
 
   private static StateEntry encode(
@@ -119,7 +121,7 @@ final class StateEntry {
     return new StateEntry(leaf, leaf.length - size, leaf.length);
   }
 
-  static byte[] keyOfStage(byte[] stageKey) {
+  public static byte[] keyOfStage(byte[] stageKey) {
     Objects.requireNonNull(
         stageKey, "the key of a state entry is null; does the record have a key?");
     var key = new byte[1 + stageKey.length];
@@ -128,26 +130,24 @@ final class StateEntry {
     return key;
   }
 
-  StateSnapshot.Change asChange() {
+  public byte[] changelogValue() {
     int from = contentStart();
     var value = ByteBuffer.allocate(headerBytes() + end - from);
     if (hasKnownFormat()) {
       value.put(VERSION).putLong(expiresAt());
     }
-    var written = written();
-    return new StateSnapshot.Change(
-        key(), value.put(leaf, from, end - from).array(), written == null ? -1 : written.at);
+    return value.put(leaf, from, end - from).array();
   }
 
   private boolean has(int flag) {
     return (leaf[keyEnd] & flag) != 0;
   }
 
-  boolean isTombstone() {
+  public boolean isTombstone() {
     return has(IS_TOMBSTONE);
   }
 
-  boolean hasKnownFormat() {
+  public boolean hasKnownFormat() {
     return has(HAS_HEADER);
   }
 
@@ -155,15 +155,15 @@ final class StateEntry {
     return hasKnownFormat() ? HEADER : 0;
   }
 
-  boolean isOfStage() {
+  public boolean isOfStage() {
     return keyLength() > 0 && leaf[keyStart] == OF_STAGE;
   }
 
-  byte[] key() {
+  public byte[] key() {
     return Arrays.copyOfRange(leaf, keyStart, keyEnd);
   }
 
-  byte[] stageKey() {
+  public byte[] stageKey() {
     return Arrays.copyOfRange(leaf, keyStart + 1, keyEnd);
   }
 
@@ -171,7 +171,7 @@ final class StateEntry {
     return keyEnd - keyStart;
   }
 
-  boolean startsWith(byte[] prefix) {
+  public boolean startsWith(byte[] prefix) {
     return keyLength() >= prefix.length
         && Arrays.equals(leaf, keyStart, keyStart + prefix.length, prefix, 0, prefix.length);
   }
@@ -196,7 +196,7 @@ final class StateEntry {
     return Keys.rank(leaf, keyStart + skipped, keyEnd);
   }
 
-  byte[] content() {
+  public byte[] content() {
     return Arrays.copyOfRange(leaf, contentStart(), end);
   }
 
@@ -214,16 +214,16 @@ final class StateEntry {
     return has(HAS_WRITE_TIMES) ? Varints.skip(leaf, Varints.skip(leaf, at)) : at;
   }
 
-  long expiresAt() {
+  public long expiresAt() {
     return has(EXPIRES) ? Varints.read(leaf, keyEnd + 1) : NEVER;
   }
 
-  boolean expires() {
+  public boolean expires() {
     return has(EXPIRES);
   }
 
   /** Null if the entry does not expire, or if its changelog record has no write time. */
-  Written written() {
+  public Written written() {
     if (!has(HAS_WRITE_TIMES)) {
       return null;
     }
@@ -233,7 +233,7 @@ final class StateEntry {
   }
 
   /** Whether both entries have the same changelog value. Their write times can differ. */
-  boolean hasSameValue(StateEntry other) {
+  public boolean hasSameValue(StateEntry other) {
     return hasKnownFormat() == other.hasKnownFormat()
         && expiresAt() == other.expiresAt()
         && Arrays.equals(leaf, contentStart(), end, other.leaf, other.contentStart(), other.end);
@@ -262,18 +262,18 @@ final class StateEntry {
   }
 
   /**
-   * The entry's size in the unit of {@link StateStore#bytes}. Stages decide evictions by this size,
-   * so it must not change.
+   * The entry's size in the unit of {@code StateStore.bytes()}. Stages decide evictions by this
+   * size, so it must not change.
    */
-  long bytes() {
-    return (long) keyLength() + headerBytes() + end - contentStart() + StateSnapshot.ENTRY_OVERHEAD;
+  public long bytes() {
+    return (long) keyLength() + headerBytes() + end - contentStart() + OVERHEAD;
   }
 
   /**
    * The entry's share of a tree's memory. It does not depend on the entry's neighbours or on the
    * values of its times, so a full store can always replace a value by one of the same size.
    */
-  long memory() {
+  public long memory() {
     long own =
         (long) FIXED_BYTES + keyLength() + end - contentStart() + (expires() ? TIME_BYTES : 0);
     return own + Math.min(own, Leaf.MAX_BYTES) / TREE_SHARE_DIVISOR;
@@ -283,7 +283,7 @@ final class StateEntry {
    * The checksum of the changelog key and value. The algorithm must not change, because committed
    * offsets contain the sum over all entries.
    */
-  long checksum() {
+  public long checksum() {
     var ofKey = new CRC32();
     ofKey.update(leaf, keyStart, keyLength());
     var ofValue = new CRC32C();
