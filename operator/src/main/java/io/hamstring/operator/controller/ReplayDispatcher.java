@@ -34,7 +34,7 @@ public final class ReplayDispatcher implements AutoCloseable {
   public void advanceSoon(PipelineSupervisor supervisor, Pipeline running) {
     if (supervisor.parts().replays().hasWork(running)
         || running.stages().stream()
-            .anyMatch(stage -> !environment.expiryOf(running, stage).restorable().isEmpty())) {
+            .anyMatch(stage -> !environment.historyOf(running, stage).restorable().isEmpty())) {
       queue.add(supervisor);
     }
   }
@@ -43,12 +43,12 @@ public final class ReplayDispatcher implements AutoCloseable {
   private void restoreOffsets(PipelineState.ReconcileOutcome outcome) {
     var running = outcome.runningPipeline();
     for (var stage : running.stages()) {
-      var expiry = environment.expiryOf(running, stage);
-      if (expiry.restorable().isEmpty() || !stage.group().equals(expiry.group())) {
+      var history = environment.historyOf(running, stage);
+      if (history.restorable().isEmpty() || !stage.group().equals(history.name())) {
         continue;
       }
       try (var group = environment.groupOf(running, stage)) {
-        var restored = OffsetRestorer.restore(expiry, group);
+        var restored = OffsetRestorer.restore(history, group);
         if (!restored.isEmpty()) {
           events.offsetsRestored(outcome.resource(), stage.name(), restored.size());
         }

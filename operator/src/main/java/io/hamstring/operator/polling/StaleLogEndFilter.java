@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 final class StaleLogEndFilter {
 
   /**
-   * The number of consecutive polls that must show a truncation before {@code KafkaHistory} reports
+   * The number of consecutive polls that must show a truncation before {@code LossDetector} reports
    * it.
    */
   private static final int POLLS_TO_REPORT = 2;

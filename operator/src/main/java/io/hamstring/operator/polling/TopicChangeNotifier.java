@@ -167,7 +167,7 @@ final class TopicChangeNotifier {
     return store.of(stage).stream()
         .flatMap(
             window ->
-                window.kafka().copy().stream()
+                window.group().copy().stream()
                     .filter(copy -> copy.seenAt().plus(RECENT).isAfter(window.latest().at())))
         .map(
             copy ->

@@ -2,7 +2,7 @@ package io.hamstring.operator.replay;
 
 import io.hamstring.contract.offsets.CommitMetadata;
 import io.hamstring.operator.spec.ReplayRequest.Action;
-import io.hamstring.operator.telemetry.OffsetExpiry;
+import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
    * The text to append to the {@link ReplayEffect}; empty if every partition has a committed
    * offset.
    */
-  String describe(Replay replay, OffsetExpiry expiry) {
+  String describe(Replay replay, GroupHistory groupHistory) {
     var starts = startsOf(replay);
     if (starts.isEmpty()) {
       return "";
@@ -53,7 +53,8 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
     var isHeldBack =
         replay.action() == Action.FROM_TIME
             && starts.stream()
-                .anyMatch(move -> move.to() == move.from() && !expiry.isLost(move.partition()));
+                .anyMatch(
+                    move -> move.to() == move.from() && !groupHistory.isLost(move.partition()));
     return ". Without a committed offset from its workers, the stage begins at "
         + starts.stream()
             .limit(MAX_NAMED)

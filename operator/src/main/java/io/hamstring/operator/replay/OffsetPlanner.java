@@ -4,7 +4,7 @@ import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
-import io.hamstring.operator.telemetry.OffsetExpiry;
+import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ record OffsetPlanner(
     PipelineStage stage,
     StageGroup group,
     Map<Partition, StageGroup.Offset> committed,
-    OffsetExpiry expiry) {
+    GroupHistory groupHistory) {
 
   /**
    * The offset changes, sorted by partition.
@@ -134,11 +134,11 @@ record OffsetPlanner(
     if (committed.containsKey(partition)) {
       return nextOffset(partition, log);
     }
-    if (expiry.mayRestore(partition)) {
+    if (groupHistory.mayRestore(partition)) {
       throw ReplayException.temporary(
           "the offset of " + partition + " may have expired, and may still be restored");
     }
-    return expiry.isLost(partition) ? target : nextOffset(partition, log);
+    return groupHistory.isLost(partition) ? target : nextOffset(partition, log);
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.hamstring.operator.replay;
 
-import io.hamstring.operator.telemetry.OffsetExpiry;
+import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
 import java.util.TreeMap;
@@ -16,8 +16,8 @@ public final class OffsetRestorer {
    *
    * @throws ReplayException if Kafka does not respond or refuses a request
    */
-  public static List<Partition> restore(OffsetExpiry expiry, StageGroup group) {
-    var expired = expiry.restorable();
+  public static List<Partition> restore(GroupHistory history, StageGroup group) {
+    var expired = history.restorable();
     var logs = group.logs(expired.keySet().stream().map(Partition::topic).distinct().toList());
     var existing = group.stableOffsets();
     var offsets = new TreeMap<Partition, StageGroup.Offset>();

@@ -4,7 +4,7 @@ import io.hamstring.operator.desired.ReplayDemand;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
-import io.hamstring.operator.telemetry.OffsetExpiry;
+import io.hamstring.operator.telemetry.GroupHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +30,9 @@ public final class PipelineReplays {
 
     StageGroup groupOf(Pipeline pipeline, PipelineStage stage);
 
-    /** What is known about the expiry of the stage's offsets. */
-    default OffsetExpiry expiryOf(Pipeline pipeline, PipelineStage stage) {
-      return OffsetExpiry.NONE;
+    /** What is known about the stage's consumer group. */
+    default GroupHistory historyOf(Pipeline pipeline, PipelineStage stage) {
+      return GroupHistory.NONE;
     }
 
     Instant now();
@@ -198,7 +198,7 @@ public final class PipelineReplays {
             environment.workersOf(pipeline, stage),
             unfinishedRollout,
             () -> environment.groupOf(pipeline, stage),
-            environment.expiryOf(pipeline, stage),
+            environment.historyOf(pipeline, stage),
             List.copyOf(replays),
             environment.now());
     replays.set(replays.indexOf(replay), step.after(replay, own.orElse(null)));

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
-import io.hamstring.operator.telemetry.OffsetExpiry;
+import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.Partition;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ record ReplayStep(
     StageWorkers workers,
     Optional<String> unfinishedRollout,
     Supplier<StageGroup> groups,
-    OffsetExpiry expiry,
+    GroupHistory groupHistory,
     List<Replay> history,
     Instant now) {
 
@@ -104,7 +104,7 @@ record ReplayStep(
     }
     try (var group = groups.get()) {
       var committed = group.committed();
-      var planner = new OffsetPlanner(stage, group, committed, expiry);
+      var planner = new OffsetPlanner(stage, group, committed, groupHistory);
       var fingerprint = RequestHistory.in(committed.values()).fingerprintOf(request.id());
       if (fingerprint.isPresent()) {
         return replay
@@ -186,7 +186,7 @@ record ReplayStep(
     }
     try (var group = groups.get()) {
       group.fenceWorkers();
-      var planner = new OffsetPlanner(stage, group, group.stableOffsets(), expiry);
+      var planner = new OffsetPlanner(stage, group, group.stableOffsets(), groupHistory);
       var moves =
           request.action() == ReplayRequest.Action.FROM_DATABASE
               ? planner.resume(
@@ -284,6 +284,6 @@ record ReplayStep(
 
   private String effectOf(Replay replay, Map<Partition, StageGroup.Offset> committed) {
     return ReplayEffect.of(replay, stage, workers)
-        + new MissingOffsets(committed).describe(replay, expiry);
+        + new MissingOffsets(committed).describe(replay, groupHistory);
   }
 }

@@ -32,7 +32,7 @@ final class DataLossRules {
    * finding are ignored, so that an old loss does not hide a later Kafka restore.
    */
   static ObservedCondition dataLoss(StageEvidence evidence) {
-    var recent = evidence.window().kafka().loss().filter(loss -> isRecent(evidence, loss));
+    var recent = evidence.window().group().loss().filter(loss -> isRecent(evidence, loss));
     return DatabaseRules.lostDeliveries(evidence)
         .or(
             () ->
@@ -57,7 +57,7 @@ final class DataLossRules {
   static Optional<ObservedCondition> whileStopped(StageEvidence evidence) {
     return evidence
         .window()
-        .kafka()
+        .group()
         .loss()
         .filter(loss -> loss.isUntouched() || isRecent(evidence, loss))
         .map(loss -> alertOf(evidence, loss))

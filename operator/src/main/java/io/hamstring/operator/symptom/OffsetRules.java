@@ -43,19 +43,19 @@ final class OffsetRules {
                       ? "which it remembered; find out what removed the offsets"
                       : "so records may be repeated or skipped; check the stage's output")));
     }
-    var expiry = evidence.window().expiry();
-    if (!expiry.lost().isEmpty()) {
+    var history = evidence.window().group();
+    if (!history.lost().isEmpty()) {
       return Optional.of(
           evidence.alert(
               ProblemReason.OFFSETS_MISSING,
-              expiry.lost().size(),
+              history.lost().size(),
               "stage %s: the committed offsets of %s have expired, and the operator cannot restore"
                   + " them, so it starts no worker; set the offsets with the runbook's steps",
-              StageEvidence.listed(expiry.lost())));
+              StageEvidence.listed(history.lost())));
     }
-    var restorable = expiry.restorable();
+    var restorable = history.restorable();
     if (restorable.values().stream()
-        .anyMatch(last -> evidence.hasLasted(last.expiredAt(), RESTORE_TIME))) {
+        .anyMatch(last -> evidence.hasLasted(last.missingAt(), RESTORE_TIME))) {
       return Optional.of(
           evidence.alert(
               ProblemReason.OFFSETS_MISSING,
@@ -64,10 +64,7 @@ final class OffsetRules {
                   + " to restore them, so it starts no worker; fix the cause in the operator's log",
               StageEvidence.listed(restorable.keySet())));
     }
-    var vanished =
-        evidence.window().offsets().vanished().stream()
-            .filter(partition -> !expiry.mayRestore(partition))
-            .toList();
+    var vanished = history.deleted();
     return vanished.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -86,11 +83,11 @@ final class OffsetRules {
    * operator's offset history decides.
    */
   private static boolean hadOffset(StageEvidence evidence, OffsetJump jump) {
-    var known = evidence.window().offsets().known().get(partitionOf(jump));
+    var known = evidence.window().group().hasHadOffsetSince(partitionOf(jump));
     return switch (jump.kind()) {
       case OFFSET_VANISHED -> true;
       case NO_COMMITTED_OFFSET, DELETED_BEFORE_FIRST_READ ->
-          known != null && known.since().plus(CLOCK_TOLERANCE).isBefore(jump.at());
+          known.filter(since -> since.plus(CLOCK_TOLERANCE).isBefore(jump.at())).isPresent();
       default -> false;
     };
   }

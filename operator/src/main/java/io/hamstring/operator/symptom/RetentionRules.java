@@ -1,7 +1,7 @@
 package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.names.MonitoringTopics;
-import io.hamstring.operator.telemetry.OffsetExpiry;
+import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageRetention;
 import java.time.Duration;
@@ -31,13 +31,10 @@ final class RetentionRules {
    * be long before the workers stopped.
    */
   private static Optional<ObservedCondition> unusedOffsets(StageEvidence evidence) {
-    var history = evidence.window().offsets();
     var stated = evidence.latest().retention().offsets();
-    var retention = stated == null ? OffsetExpiry.DEFAULT_RETENTION : stated;
-    var since = history.unusedSince();
-    if (since == null
-        || history.vanished().size() == history.known().size()
-        || !evidence.hasLasted(since, retention.dividedBy(2))) {
+    var retention = stated == null ? GroupHistory.DEFAULT_RETENTION : stated;
+    var since = evidence.window().group().unusedSince().orElse(null);
+    if (since == null || !evidence.hasLasted(since, retention.dividedBy(2))) {
       return Optional.empty();
     }
     return Optional.of(

@@ -31,10 +31,7 @@ public record ObservationWindow(
     Map<String, StageCounters> countersByProcess,
     List<WorkerRecovery> recoveries,
     WorkerRecovery newestRecovery,
-    CommitProgress commits,
-    OffsetHistory offsets,
-    OffsetExpiry expiry,
-    KafkaHistory kafka,
+    GroupHistory group,
     boolean needsChangelog,
     MembershipHistory memberships,
     BacklogHistory backlog,
@@ -60,10 +57,7 @@ public record ObservationWindow(
                 .map(WorkerRecovery::of)
                 .toList(),
             null,
-            CommitProgress.of(memory),
-            OffsetHistory.of(memory),
-            OffsetExpiry.of(memory),
-            KafkaHistory.of(memory),
+            GroupHistory.of(memory),
             memory.needsChangelog(),
             MembershipHistory.of(memory),
             BacklogHistory.EMPTY,
@@ -111,10 +105,7 @@ public record ObservationWindow(
         Stream.concat(Stream.ofNullable(newestRecovery), known.stream())
             .max(Comparator.comparing(WorkerRecovery::startedAt))
             .orElse(null),
-        commits.plus(earlier, current),
-        offsets.plus(observation),
-        expiry.plus(current),
-        kafka.plus(current),
+        group.plus(earlier, current),
         observation.origins().needsChangelog().orElse(needsChangelog),
         memberships.plus(earlier, completed, recent, span),
         backlog.plus(observation),
@@ -175,10 +166,7 @@ public record ObservationWindow(
         countersByProcess,
         recoveries,
         newestRecovery,
-        commits.withoutWorkers(),
-        offsets,
-        expiry,
-        kafka,
+        group.withoutWorkers(),
         needsChangelog,
         memberships,
         keepsBacklog ? backlog : BacklogHistory.EMPTY,
@@ -197,12 +185,12 @@ public record ObservationWindow(
 
   /** Since when records have waited and nothing was committed. */
   public Optional<Instant> noCommitSince() {
-    return Optional.ofNullable(commits.noCommitSince());
+    return Optional.ofNullable(group.commits().noCommitSince());
   }
 
   /** Since when each partition with waiting records has had no commit. */
   public Map<Partition, Instant> stalledSince() {
-    return commits.stalledSince();
+    return group.commits().stalledSince();
   }
 
   /** The latest sample at or before {@code moment}, or the oldest one. */
@@ -252,28 +240,16 @@ public record ObservationWindow(
 
   /** How often the worker of a pod has ended since the stage's last commit. */
   public int deathsSinceCommit(String pod) {
-    return commits.deathsOf(pod).sinceCommit();
+    return group.commits().deathsOf(pod).sinceCommit();
   }
 
   /** How often it has ended without ten quiet minutes in between, whatever it has committed. */
   public int deathsInARow(String pod) {
-    return commits.deathsOf(pod).inARow();
+    return group.commits().deathsOf(pod).inARow();
   }
 
   public PersistedWindow toPersistedWindow() {
-    var reached = kafka.toPersist(latest);
-    return new PersistedWindow(
-            commits.noCommitSince(),
-            List.of(),
-            commits.committedSumToPersist(),
-            offsets.unusedSince(),
-            offsets.unusedSince() == null ? null : offsets.id(),
-            commits.stallToPersist(latest.at()),
-            Map.of(),
-            reached,
-            expiry.toPersist(latest, reached != null),
-            needsChangelog)
-        .with(memberships.losses());
+    return group.toPersist(latest, needsChangelog).with(memberships.losses());
   }
 
   /**

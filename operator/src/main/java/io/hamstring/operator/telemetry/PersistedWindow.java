@@ -3,10 +3,14 @@ package io.hamstring.operator.telemetry;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hamstring.operator.telemetry.LastOffset.Fate;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The part of a stage's {@link ObservationWindow} that survives a restart of the operator, in
@@ -33,7 +37,7 @@ public record PersistedWindow(
     Stall stall,
     Map<String, LossDetail> lossDetails,
     Offsets offsets,
-    OffsetExpiry.Stored expiry,
+    Expiry expiry,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean needsChangelog) {
 
   /** A few incidents in a stage with many workers must not fill the status. */
@@ -60,6 +64,38 @@ public record PersistedWindow(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Offsets(String id, String cluster, ReachedOffset sum) {}
 
+  /**
+   * @param expiredIn null unless offsets are missing that must be set before a worker starts
+   * @param deleted whether all offsets were deleted on purpose
+   */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public record Expiry(Instant usedAt, Duration retention, Source expiredIn, boolean deleted) {
+
+    static final Expiry NONE = new Expiry(null, null, null, false);
+  }
+
+  /**
+   * Where offsets were committed.
+   *
+   * @param id the {@link StageRetention#offsetsId}
+   * @param topics a hash of the input topics' IDs; empty if unknown
+   */
+  public record Source(String id, String cluster, String topics) {
+
+    static Source of(StageObservation poll) {
+      return new Source(
+          poll.retention().offsetsId(),
+          poll.origins().clusterId(),
+          ReachedOffset.hashOf(poll.origins().topicIds().values().stream()));
+    }
+
+    boolean matches(Source now) {
+      return now.id.equals(id)
+          && Objects.equals(now.cluster, cluster)
+          && (topics == null || topics.isEmpty() || topics.equals(now.topics));
+    }
+  }
+
   public static final PersistedWindow EMPTY = new PersistedWindow(null, List.of(), null);
 
   public PersistedWindow {
@@ -81,6 +117,53 @@ public record PersistedWindow(
         && offsets == null
         && expiry == null
         && !needsChangelog;
+  }
+
+  Expiry expiryOrNone() {
+    return Objects.requireNonNullElse(expiry, Expiry.NONE);
+  }
+
+  /** Where the group has had offsets, or null. */
+  Source source() {
+    if (expiryOrNone().expiredIn() != null || offsets == null) {
+      return expiryOrNone().expiredIn();
+    }
+    return new Source(
+        offsets.id(), offsets.cluster(), offsets.sum() == null ? "" : offsets.sum().topicId());
+  }
+
+  /**
+   * What is known of each partition's offset in case the first poll after a restart misses it. Only
+   * the sum was stored, so a partition that was added meanwhile is treated like the others.
+   */
+  Map<Partition, LastOffset> offsetsMissingIn(StageObservation poll) {
+    var now = Source.of(poll);
+    long found =
+        poll.partitions().values().stream()
+            .mapToLong(partition -> partition.committed().value())
+            .filter(offset -> offset >= 0)
+            .reduce(Long::sum)
+            .orElse(-1);
+    var since = found < 0 && now.id().equals(offsetsId) ? unusedSince : null;
+    var fate = fateIn(now, found);
+    var missing = new HashMap<Partition, LastOffset>();
+    for (var partition : poll.partitions().keySet()) {
+      var topicId = poll.origins().topicIds().getOrDefault(partition.topic(), "");
+      missing.put(partition, new LastOffset(-1, null, topicId, 0, since, fate, poll.at()));
+    }
+    return missing;
+  }
+
+  private Fate fateIn(Source now, long found) {
+    if (expiryOrNone().deleted() || source() == null || !source().matches(now)) {
+      return Fate.DELETED;
+    }
+    if (expiryOrNone().expiredIn() != null) {
+      return Fate.EXPIRED;
+    }
+    return found < (offsets.sum() == null ? 0 : offsets.sum().offset())
+        ? Fate.PRESENT
+        : Fate.DELETED;
   }
 
   /** The same with the losses of the latest incidents only. */

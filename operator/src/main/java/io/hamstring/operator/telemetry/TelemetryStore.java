@@ -100,12 +100,12 @@ public final class TelemetryStore {
         .or(() -> Optional.ofNullable(find(stage).persistedWindows.get(stage)));
   }
 
-  /** What is known about the expiry of a stage's offsets, also before its first poll. */
-  public OffsetExpiry expiryOf(StageKey stage) {
+  /** What is known about a stage's consumer group, also before its first poll. */
+  public GroupHistory historyOf(StageKey stage) {
     return of(stage)
-        .map(ObservationWindow::expiry)
-        .or(() -> persistedWindowOf(stage).map(OffsetExpiry::of))
-        .orElse(OffsetExpiry.NONE);
+        .map(ObservationWindow::group)
+        .or(() -> persistedWindowOf(stage).map(GroupHistory::of))
+        .orElse(GroupHistory.NONE);
   }
 
   /** Restores the history that an earlier operator has stored; used until the first poll. */

@@ -618,13 +618,13 @@ class TelemetryPollerTest {
         pipeline("aged", cluster(), OffsetReset.EARLIEST, List.of(), List.of("aged")));
 
     var retention =
-        seen("aged", window -> window.offsets().unusedSince() != null).latest().retention();
+        seen("aged", window -> window.group().unusedSince().isPresent()).latest().retention();
     assertThat(retention.offsets()).isEqualTo(Duration.ofDays(7));
     assertThat(retention.inputs()).isEqualTo(Map.of("aged", Duration.ofHours(10)));
     assertThat(retention.firstYoungOffsets()).isEqualTo(Map.of(new Partition("aged", 0), 3L));
 
     admin.deleteConsumerGroups(List.of("group-aged")).all().get();
-    seen("aged", window -> window.offsets().vanished().equals(List.of(new Partition("aged", 0))));
+    seen("aged", window -> window.group().obstacle().isPresent());
   }
 
   @Test

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
-import io.hamstring.operator.telemetry.OffsetExpiry;
-import io.hamstring.operator.telemetry.OffsetExpiry.LastOffset;
+import io.hamstring.operator.telemetry.GroupHistory;
+import io.hamstring.operator.telemetry.LastOffset;
+import io.hamstring.operator.telemetry.PersistedWindow.Source;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ExpiredOffsetsTest extends ReplayScenario {
 
   private static final String AT_90 = "id: r, action: fromTime, time: '1970-01-01T00:01:30Z'";
 
-  private OffsetExpiry expiry;
+  private GroupHistory history;
 
   ExpiredOffsetsTest() {
     group.offsets.clear();
@@ -23,14 +24,22 @@ class ExpiredOffsetsTest extends ReplayScenario {
   }
 
   @Override
-  public OffsetExpiry expiryOf(Pipeline running, PipelineStage stage) {
-    return expiry;
+  public GroupHistory historyOf(Pipeline running, PipelineStage stage) {
+    return history;
   }
 
   /** {@code metadata} is null if the operator does not know the offsets. */
   private void expire(String metadata) {
-    var last = new LastOffset(50, metadata, "id", 100, now);
-    expiry = new OffsetExpiry(null, "g", Map.of(FIRST, last, SECOND, last), null, null, now, null);
+    var last = new LastOffset(50, metadata, "id", 100, now, LastOffset.Fate.EXPIRED, now);
+    history =
+        new GroupHistory(
+            new Source("kafka", "A", ""),
+            "g",
+            Map.of(FIRST, last, SECOND, last),
+            null,
+            null,
+            null,
+            null);
   }
 
   @Test
@@ -39,7 +48,7 @@ class ExpiredOffsetsTest extends ReplayScenario {
     var ofTool = new StageGroup.Offset(70, "");
     group.offsets.put(SECOND, ofTool);
 
-    assertThat(OffsetRestorer.restore(expiry, group)).containsExactly(FIRST);
+    assertThat(OffsetRestorer.restore(history, group)).containsExactly(FIRST);
     assertThat(group.offsets)
         .isEqualTo(Map.of(FIRST, new StageGroup.Offset(50, METADATA), SECOND, ofTool));
   }
@@ -49,9 +58,9 @@ class ExpiredOffsetsTest extends ReplayScenario {
     expire(METADATA);
 
     group.logs.put("in", new StageGroup.Log("other-id", 0, 100));
-    OffsetRestorer.restore(expiry, group);
+    OffsetRestorer.restore(history, group);
     group.logs.put("in", new StageGroup.Log("id", 0, 99));
-    OffsetRestorer.restore(expiry, group);
+    OffsetRestorer.restore(history, group);
 
     assertThat(group.commits).isZero();
   }

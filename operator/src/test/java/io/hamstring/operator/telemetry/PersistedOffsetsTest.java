@@ -85,7 +85,7 @@ class PersistedOffsetsTest {
             .plus(SPAN, kafka.polledAt(5).build());
 
     assertThat(memory.needsChangelog()).isFalse();
-    assertThat(window.offsets().unusedSince()).isEqualTo("2025-12-30T00:00:00Z");
-    assertThat(window.kafka().loss()).isEmpty();
+    assertThat(window.group().unusedSince().orElseThrow()).isEqualTo("2025-12-30T00:00:00Z");
+    assertThat(window.group().loss()).isEmpty();
   }
 }

@@ -7,7 +7,7 @@ import io.hamstring.operator.replay.StageWorkers;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
-import io.hamstring.operator.telemetry.OffsetExpiry;
+import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Clock;
@@ -45,8 +45,8 @@ public record ClusterEnvironment(WorkerPodCache pods, TelemetryStore telemetrySt
   }
 
   @Override
-  public OffsetExpiry expiryOf(Pipeline pipeline, PipelineStage stage) {
-    return telemetryStore.expiryOf(PipelineKey.of(pipeline).stage(stage.name()));
+  public GroupHistory historyOf(Pipeline pipeline, PipelineStage stage) {
+    return telemetryStore.historyOf(PipelineKey.of(pipeline).stage(stage.name()));
   }
 
   @Override

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stage that stops after its first poll, on brokers that keep offsets for an hour. */
-class OffsetExpiryTest {
+class GroupHistoryTest {
 
   private static final ObjectMapper JSON = Mappers.acrossReleases().build();
   private static final Duration SPAN = Duration.ofMinutes(10);
@@ -28,7 +28,7 @@ class OffsetExpiryTest {
   private PersistedWindow memory = PersistedWindow.EMPTY;
   private ObservationWindow window;
 
-  OffsetExpiryTest() {
+  GroupHistoryTest() {
     see(withWorker(kafka.polledAt(0)));
     see(kafka.polledAt(5));
   }
@@ -37,12 +37,12 @@ class OffsetExpiryTest {
     return poll.worker(Report.of("w-0", 1).report()).member("w-0", 0, 1);
   }
 
-  private OffsetExpiry see(StageObservations poll) {
+  private GroupHistory see(StageObservations poll) {
     window =
         window == null
             ? ObservationWindow.startingWith(SPAN, memory, poll.build())
             : window.plus(SPAN, poll.build());
-    return window.expiry();
+    return window.group();
   }
 
   private void restartOperator() {
@@ -81,7 +81,7 @@ class OffsetExpiryTest {
   @Test
   void offsetsThatExpireWithoutAnOperatorAreLostUntilEachIsSet() {
     restartOperator();
-    assertThat(OffsetExpiry.of(memory).isUnchecked()).isTrue();
+    assertThat(GroupHistory.of(memory).isUnchecked()).isTrue();
     assertThat(see(withoutOffsets().polledAt(LATE)).lost()).containsExactly(FIRST, SECOND);
 
     see(kafka.toolResets(0, 400).polledAt(LATE + 5));
@@ -90,7 +90,7 @@ class OffsetExpiryTest {
     restartOperator();
     assertThat(see(kafka.polledAt(LATE + 15)).lost()).containsExactly(SECOND);
 
-    assertThat(see(kafka.toolResets(1, 200).polledAt(LATE + 20)).expired()).isEmpty();
+    assertThat(see(kafka.toolResets(1, 200).polledAt(LATE + 20)).obstacle()).isEmpty();
   }
 
   @Test
@@ -104,7 +104,7 @@ class OffsetExpiryTest {
   void addedPartitionHasLostNothing() {
     restartOperator();
 
-    assertThat(see(kafka.logEnds(2, 50).polledAt(LATE)).expired()).isEmpty();
+    assertThat(see(kafka.logEnds(2, 50).polledAt(LATE)).obstacle()).isEmpty();
   }
 
   @Test
@@ -127,11 +127,11 @@ class OffsetExpiryTest {
     if (isOperatorDown) {
       restartOperator();
     }
-    assertThat(see(withoutOffsets().polledAt(3500)).expired()).isEmpty();
+    assertThat(see(withoutOffsets().polledAt(3500)).obstacle()).isEmpty();
 
     restartOperator();
-    assertThat(OffsetExpiry.of(memory).isUnchecked()).isFalse();
-    assertThat(see(kafka.polledAt(LATE)).expired()).isEmpty();
+    assertThat(GroupHistory.of(memory).isUnchecked()).isFalse();
+    assertThat(see(kafka.polledAt(LATE)).obstacle()).isEmpty();
   }
 
   @Test
@@ -140,7 +140,7 @@ class OffsetExpiryTest {
     see(withoutOffsets().polledAt(LATE));
     see(restored.polledAt(LATE + 5));
 
-    assertThat(see(kafka.polledAt(LATE + 60)).expired()).isEmpty();
+    assertThat(see(kafka.polledAt(LATE + 60)).obstacle()).isEmpty();
   }
 
   @Test
@@ -164,10 +164,10 @@ class OffsetExpiryTest {
   @Test
   void logThatWentBackNeedsADecisionEvenIfItGrowsAgain() {
     see(withoutOffsets().logEnds(0, 390).polledAt(LATE));
-    var expiry = see(kafka.logEnds(0, 500).polledAt(LATE + 5));
+    var history = see(kafka.logEnds(0, 500).polledAt(LATE + 5));
 
-    assertThat(expiry.lost()).containsExactly(FIRST);
-    assertThat(expiry.restorable()).containsOnlyKeys(SECOND);
+    assertThat(history.lost()).containsExactly(FIRST);
+    assertThat(history.restorable()).containsOnlyKeys(SECOND);
   }
 
   @ParameterizedTest
@@ -177,7 +177,7 @@ class OffsetExpiryTest {
       restartOperator();
     }
 
-    assertThat(see(kafka.recreateTopic().logEnds(0, 900).polledAt(LATE)).expired()).isEmpty();
+    assertThat(see(kafka.recreateTopic().logEnds(0, 900).polledAt(LATE)).obstacle()).isEmpty();
   }
 
   @ParameterizedTest
@@ -187,20 +187,20 @@ class OffsetExpiryTest {
       restartOperator();
     }
 
-    assertThat(see(withoutOffsets().mirroredTo("B").polledAt(LATE)).expired()).isEmpty();
+    assertThat(see(withoutOffsets().mirroredTo("B").polledAt(LATE)).obstacle()).isEmpty();
   }
 
   @Test
   void runningWorkersKeepTheirOwnOffsets() {
-    assertThat(see(withWorker(withoutOffsets().polledAt(LATE))).expired()).isEmpty();
+    assertThat(see(withWorker(withoutOffsets().polledAt(LATE))).obstacle()).isEmpty();
   }
 
   @Test
   void startNeedsACheckAfterHalfOfTheRetentionAlsoAfterARestart() {
     restartOperator();
-    var expiry = see(StageObservations.at(10).unreachable());
+    var history = see(StageObservations.at(10).unreachable());
 
-    assertThat(expiry.mayExpireSoon(null, T0.plusSeconds(1799))).isFalse();
-    assertThat(expiry.mayExpireSoon(null, T0.plusSeconds(1800))).isTrue();
+    assertThat(history.mayExpireSoon(T0.plusSeconds(1799))).isFalse();
+    assertThat(history.mayExpireSoon(T0.plusSeconds(1800))).isTrue();
   }
 }

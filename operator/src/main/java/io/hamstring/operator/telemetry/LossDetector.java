@@ -14,17 +14,14 @@ import java.util.stream.Collectors;
  * Detects when a stage's Kafka cluster loses log data or committed offsets, or is replaced. A
  * single response can be stale, so two consecutive polls must show the change. Immutable.
  */
-public final class KafkaHistory {
+final class LossDetector {
 
   /** Null until Kafka has responded for the first time. */
   private final Known known;
 
   private final Unconfirmed unconfirmed;
   private final HistoryLoss loss;
-  private final Copy copy;
-
-  /** Evidence that a stage's offsets were committed in another cluster and then copied. */
-  public record Copy(String formerClusterId, String clusterId, Instant seenAt) {}
+  private final OffsetCopy copy;
 
   /**
    * The cluster and positions that later polls are compared with.
@@ -64,21 +61,21 @@ public final class KafkaHistory {
     static final Unconfirmed NONE = new Unconfirmed(null, Set.of());
   }
 
-  private KafkaHistory(Known known, Unconfirmed unconfirmed, HistoryLoss loss, Copy copy) {
+  private LossDetector(Known known, Unconfirmed unconfirmed, HistoryLoss loss, OffsetCopy copy) {
     this.known = known;
     this.unconfirmed = unconfirmed;
     this.loss = loss;
     this.copy = copy;
   }
 
-  static KafkaHistory of(PersistedWindow memory) {
+  static LossDetector of(PersistedWindow memory) {
     var stored = memory.offsets();
     var known =
         stored == null || stored.id() == null || stored.cluster() == null
             ? null
             : new Known(
                 stored.id(), stored.cluster(), KnownPositions.ofSum(stored.sum()), true, null);
-    return new KafkaHistory(known, Unconfirmed.NONE, null, null);
+    return new LossDetector(known, Unconfirmed.NONE, null, null);
   }
 
   /**
@@ -87,7 +84,7 @@ public final class KafkaHistory {
    * writes.
    */
   Offsets toPersist(StageObservation latest) {
-    if (known == null || !known.hadOffsets()) {
+    if (!hadOffsets()) {
       return null;
     }
     var sum = known.positions().sum();
@@ -95,24 +92,26 @@ public final class KafkaHistory {
     return new Offsets(known.offsetsId(), known.clusterId(), hasSum ? sum : null);
   }
 
-  /** The latest loss, however old. */
-  public Optional<HistoryLoss> loss() {
+  boolean hadOffsets() {
+    return known != null && known.hadOffsets();
+  }
+
+  Optional<HistoryLoss> loss() {
     return Optional.ofNullable(loss);
   }
 
-  /** The most recently detected copy of offsets from another cluster, however old. */
-  public Optional<Copy> copy() {
+  Optional<OffsetCopy> copy() {
     return Optional.ofNullable(copy);
   }
 
-  KafkaHistory plus(StageObservation poll) {
+  LossDetector plus(StageObservation poll) {
     var offsetsId = poll.retention().offsetsId();
     var clusterId = poll.origins().clusterId();
     if (offsetsId == null || clusterId == null) {
       return this;
     }
     if (known == null || !offsetsId.equals(known.offsetsId())) {
-      return new KafkaHistory(Known.first(poll), Unconfirmed.NONE, null, copyAfter(poll));
+      return new LossDetector(Known.first(poll), Unconfirmed.NONE, null, copyAfter(poll));
     }
     if (clusterId.equals(known.clusterId())) {
       return inSameCluster(poll);
@@ -120,10 +119,10 @@ public final class KafkaHistory {
     var previous = unconfirmed.ofOtherCluster();
     return previous != null && clusterId.equals(previous.clusterId())
         ? inOtherCluster(new ClusterChange(previous, poll, known.polledAt()), poll)
-        : new KafkaHistory(known, new Unconfirmed(poll.origins(), Set.of()), loss, copy);
+        : new LossDetector(known, new Unconfirmed(poll.origins(), Set.of()), loss, copy);
   }
 
-  private KafkaHistory inSameCluster(StageObservation poll) {
+  private LossDetector inSameCluster(StageObservation poll) {
     var positions = known.positions();
     var found = positions.comparableIn(poll);
     var shorter =
@@ -146,7 +145,7 @@ public final class KafkaHistory {
       }
     }
     var next = known.after(poll, undecided);
-    return new KafkaHistory(
+    return new LossDetector(
         next,
         new Unconfirmed(null, toConfirm),
         confirmed.orElseGet(() -> lossAfter(poll, next)),
@@ -170,19 +169,19 @@ public final class KafkaHistory {
     return loss != null && (hasMoved || poll.hasStartedWorker()) ? loss.touched() : loss;
   }
 
-  private KafkaHistory inOtherCluster(ClusterChange change, StageObservation poll) {
+  private LossDetector inOtherCluster(ClusterChange change, StageObservation poll) {
     var lacking = change.lackingOf(known.positions());
     var isReturn =
         loss != null
             && loss.kind() == Kind.CLUSTER_REPLACED
             && loss.formerClusterId().equals(poll.origins().clusterId());
     var isLost = known.hadOffsets() && (!change.hasAnyOffset() || !lacking.isEmpty());
-    return new KafkaHistory(
+    return new LossDetector(
         Known.first(poll),
         Unconfirmed.NONE,
         isLost ? lossOf(Kind.CLUSTER_REPLACED, lacking, poll) : null,
         change.hasOffsetOfWorker() && !isReturn
-            ? new Copy(known.clusterId(), poll.origins().clusterId(), poll.at())
+            ? new OffsetCopy(known.clusterId(), poll.origins().clusterId(), poll.at())
             : null);
   }
 
@@ -191,13 +190,13 @@ public final class KafkaHistory {
         kind, falls, known.clusterId(), poll.origins().clusterId(), poll.at(), true);
   }
 
-  private Copy copyAfter(StageObservation poll) {
+  private OffsetCopy copyAfter(StageObservation poll) {
     var clusterId = poll.origins().clusterId();
     return copy != null && copy.clusterId().equals(clusterId)
         ? copy
         : poll.origins()
             .copiedFrom()
-            .map(from -> new Copy(from, clusterId, poll.at()))
+            .map(from -> new OffsetCopy(from, clusterId, poll.at()))
             .orElse(null);
   }
 }
