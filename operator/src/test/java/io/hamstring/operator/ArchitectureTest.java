@@ -205,6 +205,16 @@ class ArchitectureTest {
                           "org.apache.kafka.common.config",
                           "org.apache.kafka.common.errors")));
 
+  /** The status page only displays a wait's reason. */
+  @ArchTest
+  static final ArchRule rulesSelectProblemsByCode =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(OPERATOR + ".statuspage..")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(".*\\.(FailureKind|WorkerReport\\$WaitReason|WorkerProblem\\$Kind)");
+
   @ArchTest
   static final ArchRule nobodyReadsOrWritesRecords =
       noClasses()

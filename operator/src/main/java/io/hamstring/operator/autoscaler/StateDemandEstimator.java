@@ -2,8 +2,8 @@ package io.hamstring.operator.autoscaler;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateUsage;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.operator.autoscaler.StateDemand.Measured;
 import io.hamstring.operator.autoscaler.StateDemand.Shortage;
@@ -65,9 +65,10 @@ final class StateDemandEstimator {
           withoutStore(worker)
               .anyMatch(
                   partition ->
-                      partition.waiting() == null || waitsFor(partition, WaitCause.STATE_RESTORE));
+                      partition.waiting() == null
+                          || waitsFor(partition, ProblemCode.STATE_RESTORE));
       for (var partition : owned) {
-        if (waitsFor(partition, WaitCause.STATE_MEMORY)) {
+        if (waitsFor(partition, ProblemCode.STATE_MEMORY)) {
           // A brief block does not count, because a worker also blocks a partition while it removes
           // expired entries.
           boolean hasLasted =
@@ -154,8 +155,8 @@ final class StateDemandEstimator {
         .filter(partition -> !restored.contains(Partition.of(partition)));
   }
 
-  private static boolean waitsFor(PartitionReport partition, WaitCause cause) {
-    return partition.waiting() != null && partition.waiting().cause() == cause;
+  private static boolean waitsFor(PartitionReport partition, ProblemCode cause) {
+    return partition.waiting() != null && partition.waiting().general() == cause;
   }
 
   /**

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -240,7 +239,6 @@ record ReplayStep(
     var reported =
         workers
             .deadLettersWithoutBody()
-            .flatMap(problem -> problem.deadLetters().stream())
             .filter(
                 letter ->
                     moved.contains(
@@ -264,22 +262,8 @@ record ReplayStep(
             + (withoutBody.isEmpty()
                 ? ""
                 : ". The withoutBody field lists those that were skipped, and their headers"
-                    + " identify the input records")
-            + quoteUnlistedDeadLetters(),
+                    + " identify the input records"),
         now);
-  }
-
-  /** Quotes the workers that have skipped dead letters, but whose reports contain no positions. */
-  private String quoteUnlistedDeadLetters() {
-    var details =
-        workers
-            .deadLettersWithoutBody()
-            .filter(problem -> problem.deadLetters().isEmpty())
-            .map(WorkerProblem::detail)
-            .collect(Collectors.joining(" "));
-    return details.isEmpty()
-        ? ""
-        : ". Workers have skipped dead letters without a body: " + details;
   }
 
   private String effectOf(Replay replay, Map<Partition, StageGroup.Offset> committed) {

@@ -2,10 +2,8 @@ package io.hamstring.operator.replay;
 
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
-import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.spec.ReplayRequest.Action;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.HashMap;
@@ -31,27 +29,28 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
     var forDecision = new HashMap<Partition, Long>();
     var batchEnds = new HashMap<Partition, Long>();
     var inLookBack = new HashMap<Partition, Long>();
-    partitions()
-        .filter(partition -> partition.waiting() != null && partition.waiting().offset() >= 0)
+    problems()
+        .filter(wait -> wait.partition() != null && wait.partition().waiting().offset() >= 0)
         .forEach(
-            partition -> {
-              var cause = partition.waiting().cause();
+            wait -> {
+              var partition = Partition.of(wait.partition());
+              var waiting = wait.partition().waiting();
               boolean isDecided =
-                  partition.waiting().code() == ProblemCode.PARTITIONS_ADDED
+                  wait.is(ProblemCode.PARTITIONS_ADDED)
                       ? action == Action.KEEP_STATE
-                      : cause == WaitCause.STATE_MISMATCH || cause == WaitCause.UNPROVEN_STATE;
-              boolean isCommitted = partition.waiting().offset() < partition.committed();
+                      : wait.is(ProblemCode.STATE_MISMATCH, ProblemCode.UNPROVEN_STATE);
+              boolean isCommitted = waiting.offset() < wait.partition().committed();
               if (isDecided && !isCommitted) {
-                forDecision.put(Partition.of(partition), partition.waiting().offset());
+                forDecision.put(partition, waiting.offset());
               }
-              if (cause != WaitCause.STATE_MISMATCH && !isCommitted) {
-                atRecord.put(Partition.of(partition), partition.waiting().offset());
+              if (!wait.is(ProblemCode.STATE_MISMATCH) && !isCommitted) {
+                atRecord.put(partition, waiting.offset());
               }
-              if (isCommitted && partition.waiting().reason() == WaitReason.POISON_RECORD) {
-                inLookBack.put(Partition.of(partition), partition.waiting().offset());
+              if (isCommitted && wait.blocksAtRecord()) {
+                inLookBack.put(partition, waiting.offset());
               }
-              if (partition.waiting().endOffset() != null) {
-                batchEnds.put(Partition.of(partition), partition.waiting().endOffset());
+              if (waiting.endOffset() != null) {
+                batchEnds.put(partition, waiting.endOffset());
               }
             });
     return new WaitingPartitions(atRecord, forDecision, batchEnds, inLookBack);
@@ -64,21 +63,18 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
 
   boolean hasState() {
     return reports.stream().anyMatch(report -> report.diagnostics().state() != null)
-        || reports.stream()
-            .anyMatch(
-                report ->
-                    ReportedProblem.find(report, ProblemCode.DEAD_LETTERS_REFUSED).isPresent());
+        || problems().anyMatch(problem -> problem.is(ProblemCode.DEAD_LETTERS_REFUSED));
   }
 
-  /** The problems of the workers that have skipped dead letters without a body. */
-  Stream<WorkerProblem> deadLettersWithoutBody() {
+  /** The dead letters that the workers have skipped, because they have no body. */
+  Stream<WorkerProblem.DeadLetter> deadLettersWithoutBody() {
     return reports.stream()
-        .flatMap(
-            report ->
-                report
-                    .diagnostics()
-                    .problem(WorkerProblem.Kind.DEAD_LETTERS_WITHOUT_BODY)
-                    .stream());
+        .flatMap(report -> report.diagnostics().problems().stream())
+        .flatMap(problem -> problem.deadLetters().stream());
+  }
+
+  private Stream<ReportedProblem> problems() {
+    return reports.stream().flatMap(report -> ReportedProblem.in(report).stream());
   }
 
   private Stream<WorkerReport.PartitionReport> partitions() {

@@ -1,6 +1,5 @@
 package io.hamstring.operator.stage;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
@@ -9,7 +8,6 @@ import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
-import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
@@ -95,8 +93,9 @@ record WorkerEvidence(LiveStage live, String version) {
                     "the new worker %s %s"
                         .formatted(pod.name(), ReportedText.shortened(detail, MAX_DETAIL)),
                     recovery == null
-                        || recovery.cause() == FailureKind.TRANSPORT_LOST
-                        || recovery.cause() == FailureKind.COMMIT_IN_DOUBT));
+                        || ReportedProblem.find(
+                                report, ProblemCode.TRANSPORT_LOST, ProblemCode.COMMIT_IN_DOUBT)
+                            .isPresent()));
   }
 
   /** The record on which each worker last failed its trial. */
@@ -132,14 +131,14 @@ record WorkerEvidence(LiveStage live, String version) {
   }
 
   private static boolean isFailing(WorkerReport report) {
-    return report.partitions().stream()
-            .anyMatch(partition -> partition.waitsFor(WaitReason.POISON_RECORD))
-        || ReportedProblem.find(
-                report,
-                ProblemCode.NO_RECORD_SUCCEEDS,
-                ProblemCode.LONG_CALL,
-                ProblemCode.PROCESSOR_UNAVAILABLE)
-            .isPresent();
+    return ReportedProblem.in(report).stream()
+        .anyMatch(
+            problem ->
+                problem.blocksAtRecord()
+                    || problem.is(
+                        ProblemCode.NO_RECORD_SUCCEEDS,
+                        ProblemCode.LONG_CALL,
+                        ProblemCode.PROCESSOR_UNAVAILABLE));
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.operator.telemetry.HistoryLoss;
 import io.hamstring.operator.telemetry.WorkerRecovery;
@@ -130,7 +129,7 @@ final class DataLossRules {
   private static Optional<ObservedCondition> reportedByWorkers(
       StageEvidence evidence, Instant since) {
     var losses =
-        evidence.recoveriesWithin(evidence.thresholds().recordWindow(), FailureKind.OFFSETS_LOST);
+        evidence.recoveriesWithin(evidence.thresholds().recordWindow(), ProblemCode.OFFSETS_LOST);
     return losses.stream()
         .filter(loss -> !loss.startedAt().isBefore(since))
         .max(

@@ -1,6 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
@@ -59,7 +58,7 @@ final class KafkaRules {
         reports.stream().anyMatch(evidence::isRefusedByKafka)
             ? healthy
             : evidence.untilNextCommit(
-                healthy, FailureKind.TRANSPORT_LOST, FailureKind.COMMIT_IN_DOUBT);
+                healthy, ProblemCode.TRANSPORT_LOST, ProblemCode.COMMIT_IN_DOUBT);
     return cluster.isReachable()
         ? unavailablePartitions(evidence)
             .or(() -> fetchesTimeOut(evidence))
@@ -182,7 +181,7 @@ final class KafkaRules {
                 evidence
                     .untilNextCommit(
                         evidence.healthyIfAllReported(SymptomType.NOT_AUTHORIZED),
-                        FailureKind.NOT_AUTHORIZED)
+                        ProblemCode.NOT_AUTHORIZED)
                     .withEndedReasons(
                         ProblemReason.OPERATOR_NOT_AUTHORIZED,
                         ProblemReason.FENCING_NOT_AUTHORIZED));
@@ -274,7 +273,7 @@ final class KafkaRules {
     var condition =
         evidence.untilNextCommit(
             evidence.healthyIfReachableAndAllReported(SymptomType.MISCONFIGURED),
-            FailureKind.MISCONFIGURED);
+            ProblemCode.MISCONFIGURED);
     if (evidence.seesAllTopics()) {
       return condition.withEndedReasons(
           ProblemReason.CLIENT_SETTINGS_REJECTED,
@@ -331,7 +330,7 @@ final class KafkaRules {
     var condition =
         evidence.untilNextCommit(
             evidence.healthyIfReachableAndAllReported(SymptomType.TOPIC_MISSING),
-            FailureKind.TOPIC_MISSING);
+            ProblemCode.TOPIC_MISSING);
     return evidence.seesAllTopics()
         ? condition.withEndedReasons(ProblemReason.TOPIC_DOES_NOT_EXIST)
         : condition;

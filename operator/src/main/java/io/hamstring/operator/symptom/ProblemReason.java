@@ -44,7 +44,7 @@ import static io.hamstring.operator.symptom.SymptomType.WRITES_DELAYED;
 import io.hamstring.contract.report.ProblemCode;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -224,9 +224,66 @@ public enum ProblemReason {
     return id;
   }
 
-  /** The reason that a {@link ProblemCode} names. */
-  static ProblemReason ofId(String id) {
-    return Objects.requireNonNull(BY_ID.get(id), id);
+  /** The reason that a worker's problem raises; empty if the code has none of its own. */
+  static Optional<ProblemReason> of(ProblemCode code) {
+    return Optional.ofNullable(
+        switch (code) {
+          case MEMBERSHIP_LOST -> MEMBERSHIPS_LOST;
+          case INSTANCE_FENCED -> INSTANCE_FENCED;
+          case ASSIGNOR_REFUSED, MISCONFIGURED -> WORKER_SETTINGS_REJECTED;
+          case TRANSPORT_LOST, COMMIT_IN_DOUBT, FETCHES_TIME_OUT -> WORKERS_DISCONNECTED;
+          case NOT_AUTHORIZED -> WORKERS_NOT_AUTHORIZED;
+          case TOPIC_MISSING -> WORKERS_WAIT_FOR_TOPIC;
+          case PROCESSOR_UNAVAILABLE -> BATCHES_POSTPONED;
+          case OFFSETS_LOST -> OFFSETS_LOST;
+          case POISON_RECORD,
+              UNDECIDED,
+              POSSIBLE_OUTAGE,
+              WORKER_CRASHES,
+              DEAD_LETTER_REFUSED,
+              CORRUPT_BATCH,
+              OVERSIZED_BATCH ->
+              PARTITION_BLOCKED;
+          case DEAD_LETTER_TOPIC -> DEAD_LETTER_TOPIC_UNAVAILABLE;
+          case UNSTABLE_OFFSET -> OFFSETS_NOT_STABLE;
+          case LEADER, UNKNOWN_WAIT -> PARTITION_NOT_PROCESSED;
+          case UNREADABLE_RECORDS -> RECORDS_UNREADABLE;
+          case STAGE_FAULT -> STAGE_CANNOT_RUN;
+          case UNPROVEN_STATE -> UNPROVEN_STATE;
+          case STATE_CHANGELOG -> WAITING_FOR_CHANGELOG;
+          case STATE_RESTORE -> SLOW_RESTORE;
+          case STATE_MEMORY -> STATE_MEMORY_FULL;
+          case STATE_MISMATCH -> STATE_MISMATCH;
+          case TABLE_LOADING -> LOOKUP_TABLE_LOADING;
+          case TABLE_MISSING -> LOOKUP_TABLE_MISSING;
+          case TABLE_FORBIDDEN -> LOOKUP_TABLE_NOT_AUTHORIZED;
+          case TABLE_TOO_LARGE -> LOOKUP_TABLE_TOO_LARGE;
+          case TABLE_EMPTY -> LOOKUP_TABLE_EMPTY;
+          case TABLE_INCOMPLETE -> LOOKUP_TABLE_INCOMPLETE;
+          case TABLE_FEEDER -> LOOKUP_TABLE_FEEDER_BEHIND;
+          case TABLE_UNAVAILABLE -> LOOKUP_TABLE_UNAVAILABLE;
+          case TABLE_OPEN_TRANSACTION -> LOOKUP_TABLE_BLOCKED;
+          case THROTTLED -> THROTTLED;
+          case TOO_FEW_IN_SYNC_REPLICAS -> TOO_FEW_IN_SYNC_REPLICAS;
+          case NO_RECORD_SUCCEEDS -> NO_RECORD_SUCCEEDS;
+          case TRIAL_FAILED -> ROLLOUT_FAILED;
+          case DELIVERIES_LOST -> DELIVERIES_LOST;
+          case DATABASE_AHEAD -> DATABASE_AHEAD;
+          case TRANSACTION_NOT_ENDED -> TRANSACTION_MARKER_MISSING;
+          case TRANSACTION_REFUSED -> TRANSACTIONS_REFUSED;
+          case PARTITIONS_ADDED -> STATE_PARTITIONS_ADDED;
+          case CLICKHOUSE_UNREACHABLE -> CLICKHOUSE_UNREACHABLE;
+          case CLICKHOUSE_REFUSED -> CLICKHOUSE_NOT_AUTHORIZED;
+          case CLICKHOUSE_MISCONFIGURED -> CLICKHOUSE_MISCONFIGURED;
+          case CLICKHOUSE_OVERLOADED -> CLICKHOUSE_OVERLOADED;
+          case DATABASE_UNREACHABLE -> DATABASE_UNREACHABLE;
+          case DATABASE_REFUSED -> DATABASE_NOT_AUTHORIZED;
+          case DATABASE_READ_ONLY -> DATABASE_READ_ONLY;
+          case DATABASE_BUSY -> DATABASE_BUSY;
+          case DATABASE_MISCONFIGURED -> DATABASE_MISCONFIGURED;
+          case DATABASE_BEHIND -> DATABASE_BEHIND;
+          default -> null;
+        });
   }
 
   SymptomType type() {

@@ -1,6 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport;
@@ -227,7 +226,7 @@ final class RecordRules {
               () ->
                   evidence.untilNextCommit(
                       evidence.healthyIfAllReported(SymptomType.PROCESSOR_UNAVAILABLE),
-                      FailureKind.PROCESSOR_UNAVAILABLE));
+                      ProblemCode.PROCESSOR_UNAVAILABLE));
     }
     var ofDatabase =
         waiting.stream()

@@ -1,6 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.StateReport;
@@ -19,8 +18,8 @@ import java.util.stream.Stream;
 final class SilenceCauses {
 
   /** The failures after which a healthy worker simply restarts its batch. */
-  private static final Set<FailureKind> HARMLESS =
-      Set.of(FailureKind.STALE_BATCH, FailureKind.COMMIT_REFUSED, FailureKind.OFFSETS_LOST);
+  private static final Set<ProblemCode> HARMLESS =
+      Set.of(ProblemCode.STALE_BATCH, ProblemCode.COMMIT_REFUSED, ProblemCode.OFFSETS_LOST);
 
   /**
    * These problems only slow a worker down or concern other records, so any other problem is a
@@ -63,12 +62,12 @@ final class SilenceCauses {
 
   /** The symptom that describes the remedy, if the failure is outside the worker. */
   static Optional<SymptomType> symptomOf(StageEvidence evidence, WorkerRecovery failure) {
-    if (failure.cause() == FailureKind.TRANSPORT_LOST
+    if (failure.cause() == ProblemCode.TRANSPORT_LOST
         && evidence.problems(ProblemCode.TRANSACTION_NOT_ENDED).stream()
             .anyMatch(problem -> problem.pod().equals(failure.pod()))) {
       return Optional.of(SymptomType.BLOCKED_BY_TRANSACTION);
     }
-    return Optional.of(ProblemCode.general(failure.cause()))
+    return Optional.of(failure.cause())
         .filter(general -> general.has(ProblemCode.Trait.OUTAGE))
         .map(general -> evidence.reasonOf(general, failure.code()).type());
   }
@@ -203,7 +202,7 @@ final class SilenceCauses {
       case NO_RECORD_SUCCEEDS, DATABASE_AHEAD, TRANSACTION_NOT_ENDED ->
           Message.of("%s. See also the %s condition", quote, evidence.symptomOf(problem).id());
       default ->
-          problem.general().reason().isEmpty()
+          ProblemReason.of(problem.general()).isEmpty()
               ? quote
               : pointingTo(evidence.symptomOf(problem), quote);
     };

@@ -1,14 +1,12 @@
 package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.DurationFormat;
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.ReportedProblem.Scope;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
-import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
@@ -126,7 +124,7 @@ record StageEvidence(
     return code == ProblemCode.PROCESSOR_UNAVAILABLE
             && stage.processor() == ProcessorKind.CLICKHOUSE_SINK
         ? ProblemReason.CLICKHOUSE_UNAVAILABLE
-        : code.reason().or(general::reason).map(ProblemReason::ofId).orElseThrow();
+        : ProblemReason.of(code).or(() -> ProblemReason.of(general)).orElseThrow();
   }
 
   SymptomType symptomOf(ReportedProblem problem) {
@@ -143,7 +141,7 @@ record StageEvidence(
   }
 
   /** The recoveries of all workers from {@code cause}, also of those that do not run anymore. */
-  List<WorkerRecovery> recoveriesWithin(Duration time, FailureKind cause) {
+  List<WorkerRecovery> recoveriesWithin(Duration time, ProblemCode cause) {
     return window.recoveriesAfter(now.minus(time)).stream()
         .filter(recovery -> recovery.cause() == cause)
         .toList();
@@ -206,7 +204,7 @@ record StageEvidence(
   }
 
   /** A new attempt after one of {@code causes} does not end a symptom; its commit does. */
-  ObservedCondition untilNextCommit(ObservedCondition healthy, FailureKind... causes) {
+  ObservedCondition untilNextCommit(ObservedCondition healthy, ProblemCode... causes) {
     var isRetrying =
         isProcessing()
             && recoveryWithoutCommit()
@@ -251,9 +249,7 @@ record StageEvidence(
           case PARTITION ->
               alert
                   .waitingAt(
-                      WaitingRecord.in(
-                          problems.stream()
-                              .filter(wait -> wait.partition().waitsFor(WaitReason.POISON_RECORD))))
+                      WaitingRecord.in(problems.stream().filter(ReportedProblem::blocksAtRecord)))
                   .stoppingStage(places.size() >= ownedPartitions().count());
           case TABLE, WORKER -> alert;
         });

@@ -1,6 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport;
@@ -23,8 +22,8 @@ import java.util.Set;
  */
 record WriteFailures(String pod, ProblemCode code, String detail, Duration lasted) {
 
-  private static final Set<FailureKind> NO_ANSWER =
-      Set.of(FailureKind.TRANSPORT_LOST, FailureKind.COMMIT_IN_DOUBT);
+  private static final Set<ProblemCode> NO_ANSWER =
+      Set.of(ProblemCode.TRANSPORT_LOST, ProblemCode.COMMIT_IN_DOUBT);
 
   /**
    * The longest pause between two failures that count as consecutive. It exceeds the time that one
@@ -48,7 +47,7 @@ record WriteFailures(String pod, ProblemCode code, String detail, Duration laste
   static Optional<WriteFailures> of(WorkerReport report, boolean isKafkaFailing) {
     var running = report.recovery();
     if (ReportedProblem.find(report, ProblemCode.TRANSACTION_NOT_ENDED).isPresent()
-        || (running != null && !lacksAnswer(running.cause(), isKafkaFailing))) {
+        || (running != null && !lacksAnswer(running.general(), isKafkaFailing))) {
       return Optional.empty();
     }
     var earlier = consecutiveFailures(report, running == null ? report.at() : running.since());
@@ -59,7 +58,8 @@ record WriteFailures(String pod, ProblemCode code, String detail, Duration laste
     }
     boolean triesAgain = report.partitions().stream().anyMatch(WriteFailures::hasWork);
     return earlier.stream()
-        .filter(failure -> triesAgain && earlier.size() > 1 && NO_ANSWER.contains(failure.cause()))
+        .filter(
+            failure -> triesAgain && earlier.size() > 1 && NO_ANSWER.contains(failure.general()))
         .findFirst()
         .map(latest -> since(report, latest.code(), latest.detail(), first));
   }
@@ -78,8 +78,8 @@ record WriteFailures(String pod, ProblemCode code, String detail, Duration laste
    * abort may have gone unanswered, or the producer may have been fenced. It therefore counts only
    * during a known outage.
    */
-  private static boolean lacksAnswer(FailureKind cause, boolean isOutage) {
-    return NO_ANSWER.contains(cause) || isOutage && cause == FailureKind.PRODUCER_LOST;
+  private static boolean lacksAnswer(ProblemCode cause, boolean isOutage) {
+    return NO_ANSWER.contains(cause) || isOutage && cause == ProblemCode.PRODUCER_LOST;
   }
 
   /** The latest consecutive recoveries that lacked an answer from Kafka, the newest first. */
@@ -94,7 +94,7 @@ record WriteFailures(String pod, ProblemCode code, String detail, Duration laste
           || ended.at().plus(ended.took()).plus(MAX_ATTEMPT).isBefore(next)) {
         break;
       }
-      if (lacksAnswer(ended.cause(), true)) {
+      if (lacksAnswer(ended.general(), true)) {
         failures.add(ended);
         next = ended.at();
       }

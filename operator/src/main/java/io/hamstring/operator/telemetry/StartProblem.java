@@ -34,7 +34,7 @@ public record StartProblem(Kind kind, String reason, String specAdvice, Instant 
         .map(
             wait ->
                 new StartProblem(
-                    kindOf(ProblemCode.general(wait.cause())),
+                    kindOf(wait.cause()),
                     "pod %s is not ready: %s"
                         .formatted(pod, ReportedText.shortened(String.valueOf(wait.detail()))),
                     wait.since()))

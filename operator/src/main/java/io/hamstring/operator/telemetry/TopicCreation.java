@@ -1,6 +1,7 @@
 package io.hamstring.operator.telemetry;
 
-import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.ProblemCode;
+import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Instant;
 import java.util.HashMap;
@@ -45,8 +46,7 @@ public record TopicCreation(Instant at, Map<String, Integer> outdatedAttempts) {
   public boolean outdates(WorkerReport report) {
     var recovery = report.recovery();
     return at != null
-        && recovery != null
-        && recovery.cause() == FailureKind.TOPIC_MISSING
+        && ReportedProblem.find(report, ProblemCode.TOPIC_MISSING).isPresent()
         && !report.startedAt().isAfter(at)
         && outdatedAttempts.getOrDefault(report.processId(), recovery.attempt())
             == recovery.attempt();

@@ -1,6 +1,5 @@
 package io.hamstring.operator.telemetry;
 
-import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 /**
  * A recovery that a worker reported, finished or not.
  *
+ * @param cause the general code
  * @param duration time until the worker processed records again, or null if the recovery is not
  *     finished
  * @param detail the worker's error message, or null
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record WorkerRecovery(
     String pod,
     Instant startedAt,
-    FailureKind cause,
+    ProblemCode cause,
     ProblemCode code,
     Duration duration,
     String detail,
@@ -29,11 +29,11 @@ public record WorkerRecovery(
   WorkerRecovery(
       String pod,
       Instant startedAt,
-      FailureKind cause,
+      ProblemCode cause,
       ProblemCode code,
       Duration duration,
       String detail) {
-    this(pod, startedAt, cause, code, duration, detail, cause == FailureKind.MEMBERSHIP_LOST);
+    this(pod, startedAt, cause, code, duration, detail, cause == ProblemCode.MEMBERSHIP_LOST);
   }
 
   static Stream<WorkerRecovery> in(WorkerReport report) {
@@ -44,7 +44,7 @@ public record WorkerRecovery(
             .map(
                 one ->
                     new WorkerRecovery(
-                        pod, one.at(), one.cause(), one.code(), one.took(), one.detail())),
+                        pod, one.at(), one.general(), one.code(), one.took(), one.detail())),
         runningIn(report).stream());
   }
 
@@ -54,7 +54,7 @@ public record WorkerRecovery(
         .map(
             one ->
                 new WorkerRecovery(
-                    report.pod(), one.since(), one.cause(), one.code(), null, one.detail()));
+                    report.pod(), one.since(), one.general(), one.code(), null, one.detail()));
   }
 
   /** What is known of a recovery that was reported to an earlier operator. */
@@ -62,7 +62,7 @@ public record WorkerRecovery(
     return new WorkerRecovery(
         loss.pod(),
         loss.at(),
-        FailureKind.MEMBERSHIP_LOST,
+        ProblemCode.MEMBERSHIP_LOST,
         ProblemCode.MEMBERSHIP_LOST,
         null,
         null);
@@ -79,7 +79,7 @@ public record WorkerRecovery(
 
   /** Whether the worker lost its membership, but that does not count. */
   boolean isExcusedLoss() {
-    return cause == FailureKind.MEMBERSHIP_LOST && !lostMembership;
+    return cause == ProblemCode.MEMBERSHIP_LOST && !lostMembership;
   }
 
   /**

@@ -3,7 +3,7 @@ package io.hamstring.operator.autoscaler;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -144,7 +144,7 @@ class LookupTableScalingTest {
 
   private WorkerObservation worker(int index, boolean isWaiting) {
     var report = Report.of("w-" + index, 1);
-    var cause = keepsPartitions ? WaitCause.TABLE_OPEN_TRANSACTION : WaitCause.TABLE_MISSING;
+    var cause = keepsPartitions ? ProblemCode.TABLE_OPEN_TRANSACTION : ProblemCode.TABLE_MISSING;
     for (int partition = index; partition < PARTITIONS; partition += workers) {
       if (!isWaiting) {
         report.owning(partition);

@@ -3,8 +3,8 @@ package io.hamstring.operator.autoscaler;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateUsage;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -57,7 +57,7 @@ class StateScalingTest {
   private long fullestMebibytes;
   private int silentWorkers;
   private boolean firstRestores;
-  private WaitCause firstWaitsFor;
+  private ProblemCode firstWaitsFor;
   private String releaseOfFirst = "0.8.0";
 
   @ParameterizedTest
@@ -198,7 +198,7 @@ class StateScalingTest {
   void fullMemoryAddsOneStepPerSettledAssignment(int max, int last, String remedy) {
     pipeline = pipeline(1, max);
     workers = 1;
-    firstWaitsFor = WaitCause.STATE_MEMORY;
+    firstWaitsFor = ProblemCode.STATE_MEMORY;
 
     assertThat(run(30).replicas()).isEqualTo(1);
     assertThat(run(40).replicas()).isEqualTo(2);
@@ -213,7 +213,7 @@ class StateScalingTest {
   void pendingPodStopsFurtherSteps() {
     workers = 1;
     schedulable = 1;
-    firstWaitsFor = WaitCause.STATE_MEMORY;
+    firstWaitsFor = ProblemCode.STATE_MEMORY;
     run(HOUR);
 
     assertThat(steps).containsExactly(2);
@@ -221,7 +221,7 @@ class StateScalingTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STATE_MEMORY")
-  void otherWaitsAddNoWorker(WaitCause cause) {
+  void otherWaitsAddNoWorker(ProblemCode cause) {
     workers = 1;
     firstWaitsFor = cause;
     run(600);

@@ -2,7 +2,7 @@ package io.hamstring.operator.condition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomType;
@@ -94,7 +94,7 @@ class FallingBehindTest {
     switch (cause) {
       case POISON_RECORDS -> report.waiting(0, WaitReason.POISON_RECORD);
       case DEAD_LETTER_UNAVAILABLE -> report.waiting(0, WaitReason.DEAD_LETTER_TOPIC);
-      case STATE_DEGRADED -> report.blocked(0, WaitCause.STATE_MISMATCH, "no match");
+      case STATE_DEGRADED -> report.blocked(0, ProblemCode.STATE_MISMATCH, "no match");
       default -> {}
     }
     stage.process(0, 100);

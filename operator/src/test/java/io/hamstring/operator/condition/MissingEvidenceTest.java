@@ -4,7 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.FencingStatus;
 import io.hamstring.operator.telemetry.GroupMembers.GroupMember;
@@ -41,8 +41,8 @@ class MissingEvidenceTest {
         problem("PoisonRecords", one -> one.waiting(0, WaitReason.POISON_RECORD)),
         problem("DeadLetterUnavailable", one -> one.waiting(0, WaitReason.DEAD_LETTER_TOPIC)),
         problem("BlockedByTransaction", one -> one.waiting(0, WaitReason.UNSTABLE_OFFSET)),
-        problem("StateDegraded", one -> one.blocked(0, WaitCause.STATE_MISMATCH, "moved")),
-        problem("ProcessorUnavailable", one -> one.blocked(0, WaitCause.STAGE_FAULT, "no class")),
+        problem("StateDegraded", one -> one.blocked(0, ProblemCode.STATE_MISMATCH, "moved")),
+        problem("ProcessorUnavailable", one -> one.blocked(0, ProblemCode.STAGE_FAULT, "no class")),
         problem(
             "ProcessorUnavailable", one -> one.recovering(FailureKind.PROCESSOR_UNAVAILABLE, 5)),
         problem("NotAuthorized", one -> one.recovering(FailureKind.NOT_AUTHORIZED, 5)),

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.fencing.GhostMemberDetector;
@@ -115,9 +114,9 @@ final class TimedFault {
       case "ProcessorUnavailable" -> failure(FailureKind.PROCESSOR_UNAVAILABLE, "refused");
       case "WorkersNotReady (crash)" -> atOnce(() -> worker.die(false));
       case "StateDegraded (mismatch)" ->
-          atOnce(() -> report.blocked(0, WaitCause.STATE_MISMATCH, "no match"));
+          atOnce(() -> report.blocked(0, ProblemCode.STATE_MISMATCH, "no match"));
       case "StateDegraded (full memory)" ->
-          atOnce(() -> report.blocked(0, WaitCause.STATE_MEMORY, "full"));
+          atOnce(() -> report.blocked(0, ProblemCode.STATE_MEMORY, "full"));
       case "WritesDelayed (quota)" -> atOnce(() -> notice(WorkerProblem.Kind.THROTTLED));
       case "WritesDelayed (missing replicas)" ->
           after(timeouts.message(), () -> notice(WorkerProblem.Kind.TOO_FEW_IN_SYNC_REPLICAS));

@@ -156,19 +156,6 @@ class PipelineReplaysTest extends ReplayScenario {
   }
 
   @Test
-  void workerThatListsSkippedDeadLettersOnlyInItsDetailIsQuoted() {
-    run("id: r, action: deadLetters");
-    var problem = new WorkerProblem(DEAD_LETTERS_WITHOUT_BODY, "dead-0@7 dead-1@3", now);
-    reports = List.of(reportAtEnd(0).with(true, List.of(problem)), reportAtEnd(1));
-
-    run("id: r, action: deadLetters");
-
-    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
-    assertThat(last().withoutBody()).isEmpty();
-    assertThat(last().message()).endsWith("without a body: dead-0@7 dead-1@3");
-  }
-
-  @Test
   void deadLettersAreProcessedUpToAFixedEndWhereTheNextRequestBegins() {
     run("id: r, action: deadLetters");
     assertThat(last().phase()).isEqualTo(Replay.Phase.RUNNING);

@@ -2,7 +2,7 @@ package io.hamstring.operator.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageObservations.Report;
@@ -20,7 +20,7 @@ class SkipTest extends ReplayScenario {
   void oneSkipPassesAWholeUnreadableBatchAndKeepsTheState() {
     group.logs.put("in", new StageGroup.Log("id", 0, 100));
     group.offsets.put(FIRST, new StageGroup.Offset(4, "topic=id state=1:4:ab"));
-    var wait = PartitionWait.of(WaitCause.CORRUPT_BATCH, 5, "corrupt", now).upTo(25);
+    var wait = PartitionWait.of(ProblemCode.CORRUPT_BATCH, 5, "corrupt", now).upTo(25);
     reports = List.of(Report.of("w", 1).blocked(0, wait).report());
     var request = "id: r, action: skip, offsets: [{topic: in, partition: 0, offset: 5}]";
 
@@ -41,7 +41,7 @@ class SkipTest extends ReplayScenario {
   void aSkipDuringALookBackShortensItAndKeepsTheOffset(long blocking, long lookBackFrom) {
     group.logs.put("in", new StageGroup.Log("id", 0, 100));
     group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id state=1:5:ab"));
-    var wait = PartitionWait.of(WaitCause.UNDECIDED, blocking, "timeout", now);
+    var wait = PartitionWait.of(ProblemCode.UNDECIDED, blocking, "timeout", now);
     reports = List.of(Report.of("w", 1).blocked(0, wait).report());
     var request =
         "id: r, action: skip, offsets: [{topic: in, partition: 0, offset: %d}]".formatted(blocking);
@@ -62,7 +62,7 @@ class SkipTest extends ReplayScenario {
   void aSkipDuringALookBackPassesABatchThatEndsAfterTheOffset() {
     group.logs.put("in", new StageGroup.Log("id", 0, 100));
     group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id"));
-    var wait = PartitionWait.of(WaitCause.OVERSIZED_BATCH, 2, "too large", now).upTo(9);
+    var wait = PartitionWait.of(ProblemCode.OVERSIZED_BATCH, 2, "too large", now).upTo(9);
     reports = List.of(Report.of("w", 1).blocked(0, wait).report());
     var request = "id: r, action: skip, offsets: [{topic: in, partition: 0, offset: 2}]";
 
@@ -81,7 +81,7 @@ class SkipTest extends ReplayScenario {
   void aRetryDuringALookBackIsNoRewind(boolean isRollingOut) {
     group.logs.put("in", new StageGroup.Log("id", 0, 100));
     group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id state=1:5:ab"));
-    var wait = PartitionWait.of(WaitCause.UNDECIDED, 2, "timeout", now);
+    var wait = PartitionWait.of(ProblemCode.UNDECIDED, 2, "timeout", now);
     reports = List.of(Report.of("w", 1).blocked(0, wait).report());
     unfinishedRollout = Optional.of("a worker is not ready").filter(reason -> isRollingOut);
     var request = "id: r, action: fromOffsets, offsets: [{topic: in, partition: 0, offset: 2}]";
@@ -99,7 +99,7 @@ class SkipTest extends ReplayScenario {
   void aRecordThatSucceedsWhileTheWorkersStopIsNotSkipped() {
     group.logs.put("in", new StageGroup.Log("id", 0, 100));
     group.offsets.put(FIRST, new StageGroup.Offset(5, "topic=id"));
-    reports = List.of(Report.of("w", 1).blocked(0, WaitCause.UNDECIDED, "timeout").report());
+    reports = List.of(Report.of("w", 1).blocked(0, ProblemCode.UNDECIDED, "timeout").report());
     var request = "id: r, action: skip, offsets: [{topic: in, partition: 0, offset: 5}]";
 
     request(request);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import java.util.List;
@@ -27,7 +26,7 @@ class WaitingPartitionsTest extends ReplayScenario {
   @ParameterizedTest
   @CsvSource({"keepState, KEEP", "discardState, DISCARD"})
   void decisionReachesOnlyThePartitionThatWaitsForIt(String action, StateDecision decision) {
-    var wait = PartitionWait.of(WaitCause.STATE_MISMATCH, 50, "", now);
+    var wait = PartitionWait.of(ProblemCode.STATE_MISMATCH, 50, "", now);
     reports = List.of(reportOf(FIRST, 50, wait), reportOf(SECOND, 20, null));
     run("id: r, dryRun: true, action: " + action);
     assertThat(last().message()).contains("would", "1 partition", "state");
@@ -51,7 +50,8 @@ class WaitingPartitionsTest extends ReplayScenario {
   void decisionEndsTheWaitBehindUnprovenState(String action, String metadata) {
     group.offsets.put(
         FIRST, new StageGroup.Offset(50, "topic=id request-unproven=v2:v1 state=1:50:ab"));
-    reports = List.of(reportOf(FIRST, 50, PartitionWait.of(WaitCause.UNPROVEN_STATE, 51, "", now)));
+    reports =
+        List.of(reportOf(FIRST, 50, PartitionWait.of(ProblemCode.UNPROVEN_STATE, 51, "", now)));
 
     run("id: r, action: " + action);
 
@@ -60,7 +60,7 @@ class WaitingPartitionsTest extends ReplayScenario {
 
   @Test
   void addedPartitionsAreAcceptedOnlyByKeepingTheState() {
-    var wait = PartitionWait.of(WaitCause.STATE_MISMATCH, 50, "", now);
+    var wait = PartitionWait.of(ProblemCode.STATE_MISMATCH, 50, "", now);
     reports = List.of(reportOf(FIRST, 50, wait.withCode(ProblemCode.PARTITIONS_ADDED)));
 
     run("id: discard, action: discardState");
@@ -138,7 +138,8 @@ class WaitingPartitionsTest extends ReplayScenario {
   @Test
   void waitForTheStateAtAnEarlierOffsetDoesNotTurnARewindIntoARetry() {
     unfinishedRollout = Optional.empty();
-    reports = List.of(reportOf(FIRST, 50, PartitionWait.of(WaitCause.STATE_RESTORE, 30, "", now)));
+    reports =
+        List.of(reportOf(FIRST, 50, PartitionWait.of(ProblemCode.STATE_RESTORE, 30, "", now)));
 
     run(RETRY.replace("51", "30"));
 

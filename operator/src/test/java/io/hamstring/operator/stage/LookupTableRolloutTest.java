@@ -3,9 +3,9 @@ package io.hamstring.operator.stage;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.TrialPolicy;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.telemetry.LiveStage;
@@ -48,7 +48,7 @@ class LookupTableRolloutTest {
     "TABLE_INCOMPLETE, 30",
     "TABLE_TOO_LARGE, 0"
   })
-  void anUnusableTableFailsTheRolloutUntilTheCanaryIsReady(WaitCause cause, int seconds) {
+  void anUnusableTableFailsTheRolloutUntilTheCanaryIsReady(ProblemCode cause, int seconds) {
     if (seconds > 0) {
       assertThat(plan(seconds - 1, old, canary(cause)).phase()).isEqualTo(StagePhase.ROLLING_OUT);
     }
@@ -65,7 +65,7 @@ class LookupTableRolloutTest {
   @ParameterizedTest
   @EnumSource(
       names = {"TABLE_LOADING", "TABLE_UNAVAILABLE", "TABLE_OPEN_TRANSACTION", "TABLE_FEEDER"})
-  void otherWaitsAreReportedAndNeverFailTheRollout(WaitCause cause) {
+  void otherWaitsAreReportedAndNeverFailTheRollout(ProblemCode cause) {
     plan(0, old, canary(cause));
 
     var plan = plan(DAY, old, canary(cause));
@@ -77,22 +77,22 @@ class LookupTableRolloutTest {
   @Test
   void aProvenVersionIsNotBrokenWhileItLoads() {
     var restarted = Report.of("old", 2).outsideTheGroup();
-    var loading = pod("v1", TableWorkers.waiting(restarted, WaitCause.TABLE_LOADING, DETAIL));
+    var loading = pod("v1", TableWorkers.waiting(restarted, ProblemCode.TABLE_LOADING, DETAIL));
 
-    assertThat(plan(0, loading, canary(WaitCause.TABLE_LOADING)).history().trial().brokenSince())
+    assertThat(plan(0, loading, canary(ProblemCode.TABLE_LOADING)).history().trial().brokenSince())
         .isNull();
   }
 
   @Test
   void aCanaryThatHoldsItsInputMayStillCommit() {
-    var cause = WaitCause.TABLE_OPEN_TRANSACTION;
+    var cause = ProblemCode.TABLE_OPEN_TRANSACTION;
     var held = TableWorkers.waiting(Report.of("new", 1).blocked(0, cause, DETAIL), cause, DETAIL);
     var unready = new StagePod("new", "v2", Optional.empty(), Optional.empty(), pollOf(held));
 
     assertThat(unready.mayCommit()).isTrue();
   }
 
-  private static StagePod canary(WaitCause cause) {
+  private static StagePod canary(ProblemCode cause) {
     var report = Report.of("new", 1).outsideTheGroup().idle().onTrial();
     return pod("v2", TableWorkers.waiting(report, cause, DETAIL));
   }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.Diagnostics;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialReport;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -150,7 +150,7 @@ class WorkerEvidenceTest {
     var others =
         Stream.of(
                 fresh().waiting(0, WaitReason.POISON_RECORD),
-                fresh().blocked(0, WaitCause.UNDECIDED, "timeout"),
+                fresh().blocked(0, ProblemCode.UNDECIDED, "timeout"),
                 fresh().recovering(FailureKind.PROCESSOR_UNAVAILABLE, 0))
             .map(Report::report);
 

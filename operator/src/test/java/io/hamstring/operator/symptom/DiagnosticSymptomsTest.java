@@ -3,7 +3,7 @@ package io.hamstring.operator.symptom;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -73,7 +73,7 @@ class DiagnosticSymptomsTest {
   @ParameterizedTest
   // LookupTableSymptomsTest covers these, because a report also has them per table.
   @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "TABLE_.*")
-  void waitingPartitionIsNotBlamedOnItsRecord(WaitCause cause) {
+  void waitingPartitionIsNotBlamedOnItsRecord(ProblemCode cause) {
     assertThat(alertsOf(ObservedStage.caughtUp(0, Report.of("w-0", 1).blocked(0, cause, DETAIL))))
         .singleElement()
         .asString()

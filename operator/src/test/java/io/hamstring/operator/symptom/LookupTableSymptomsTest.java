@@ -4,7 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
@@ -37,7 +37,7 @@ class LookupTableSymptomsTest {
     "TABLE_LOADING, STATE_DEGRADED, LookupTableLoading"
   })
   void eachCauseRaisesOneConditionWithOrWithoutPartitions(
-      WaitCause cause, SymptomType type, String reason) {
+      ProblemCode cause, SymptomType type, String reason) {
     var starting = Report.of("w-0", 1).outsideTheGroup();
     var running = Report.of("w-0", 1).blocked(0, cause, DETAIL);
 
@@ -56,7 +56,7 @@ class LookupTableSymptomsTest {
 
   @Test
   void aShortTransactionIsNoProblem() {
-    var cause = WaitCause.TABLE_OPEN_TRANSACTION;
+    var cause = ProblemCode.TABLE_OPEN_TRANSACTION;
     var held = TableWorkers.waiting(Report.of("w-0", 1).blocked(0, cause, DETAIL), cause, DETAIL);
 
     assertThat(problemsAt(40, held)).isEmpty();
@@ -66,7 +66,7 @@ class LookupTableSymptomsTest {
   @EnumSource(names = {"ACTIVE", "STANDBY"})
   void anAdditionalWorkerMayLoadForThreeMinutes(WorkerRole role) {
     var added = Report.of("new", 1).role(role).outsideTheGroup();
-    var loading = TableWorkers.waiting(added, WaitCause.TABLE_LOADING, DETAIL);
+    var loading = TableWorkers.waiting(added, ProblemCode.TABLE_LOADING, DETAIL);
 
     assertThat(problemsAt(170, working, loading)).isEmpty();
     assertThat(problemsAt(180, working, loading))
@@ -81,7 +81,7 @@ class LookupTableSymptomsTest {
     "TABLE_TOO_LARGE, 0",
     "TABLE_UNAVAILABLE, 1"
   })
-  void whatFailsACanaryIsLeftToItsRolloutWhileOldWorkersContinue(WaitCause cause, int problems) {
+  void whatFailsACanaryIsLeftToItsRolloutWhileOldWorkersContinue(ProblemCode cause, int problems) {
     var canary = TableWorkers.waiting(Report.of("new", 1).onTrial(), cause, DETAIL);
 
     assertThat(problemsAt(60, working, canary)).hasSize(problems);
@@ -94,7 +94,7 @@ class LookupTableSymptomsTest {
 
     for (var report : List.of(cutOff, Report.of("w-0", 1).outsideTheGroup())) {
       var stage = new ObservedStage();
-      var worker = TableWorkers.waiting(report, WaitCause.TABLE_UNAVAILABLE, DETAIL);
+      var worker = TableWorkers.waiting(report, ProblemCode.TABLE_UNAVAILABLE, DETAIL);
       stage.see(60, StageObservations.at(60).unreachable().worker(worker.at(T0.plusSeconds(60))));
 
       assertThat(stage.verdict(SymptomType.KAFKA_UNREACHABLE).reason()).endsWith("Disconnected");

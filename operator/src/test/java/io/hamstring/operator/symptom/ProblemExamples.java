@@ -11,7 +11,6 @@ import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.SlowCalls.Limit;
 import io.hamstring.contract.report.SlowCalls.TimedOutCall;
 import io.hamstring.contract.report.StateReport;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -124,7 +123,7 @@ final class ProblemExamples {
     seeTimeout(ProcessorKind.JAVA, worker().batchP99(HOUR), Limit.MAX_POLL_INTERVAL, 9);
     var blocked = worker().waiting(0, WaitReason.POISON_RECORD);
     seeTimeout(ProcessorKind.JAVA, blocked, Limit.MAX_POLL_INTERVAL, 1);
-    var undecided = worker().blocked(0, WaitCause.UNDECIDED, ERROR);
+    var undecided = worker().blocked(0, ProblemCode.UNDECIDED, ERROR);
     seeTimeout(ProcessorKind.SIDECAR, undecided, Limit.RESPONSE_TIMEOUT, 1);
   }
 
@@ -200,17 +199,19 @@ final class ProblemExamples {
   private void stateIsDamaged() {
     var withAction =
         Set.of(
-            WaitCause.STATE_MISMATCH,
-            WaitCause.STATE_RESTORE,
-            WaitCause.POSSIBLE_OUTAGE,
-            WaitCause.WORKER_CRASHES,
-            WaitCause.DEAD_LETTER_REFUSED,
-            WaitCause.CORRUPT_BATCH,
-            WaitCause.OVERSIZED_BATCH);
-    for (var cause : WaitCause.values()) {
-      see(worker().blocked(0, cause, withAction.contains(cause) ? ADVICE : ERROR));
+            ProblemCode.STATE_MISMATCH,
+            ProblemCode.STATE_RESTORE,
+            ProblemCode.POSSIBLE_OUTAGE,
+            ProblemCode.WORKER_CRASHES,
+            ProblemCode.DEAD_LETTER_REFUSED,
+            ProblemCode.CORRUPT_BATCH,
+            ProblemCode.OVERSIZED_BATCH);
+    for (var cause : ProblemCode.values()) {
+      if (cause.waitReason() != null && !cause.name().equals(cause.waitReason().name())) {
+        see(worker().blocked(0, cause, withAction.contains(cause) ? ADVICE : ERROR));
+      }
     }
-    var grown = PartitionWait.of(WaitCause.STATE_MISMATCH, 5, ADVICE, T0);
+    var grown = PartitionWait.of(ProblemCode.STATE_MISMATCH, 5, ADVICE, T0);
     see(worker().blocked(0, grown.withCode(ProblemCode.PARTITIONS_ADDED)));
     for (var kind : StateReport.Warning.Kind.values()) {
       var warnings = List.of(new StateReport.Warning(kind, ADVICE, T0));

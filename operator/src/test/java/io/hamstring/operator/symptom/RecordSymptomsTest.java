@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.StageObservations;
@@ -25,7 +24,7 @@ class RecordSymptomsTest {
 
   @Test
   void anUndecidedRecordIsNamedWithoutTheAdviceToAddADeadLetterTopic() {
-    stage.see(0, caughtUp(0, Report.of("w-0", 1).blocked(4, WaitCause.UNDECIDED, "no response")));
+    stage.see(0, caughtUp(0, Report.of("w-0", 1).blocked(4, ProblemCode.UNDECIDED, "no response")));
 
     var verdict = stage.verdict(SymptomType.POISON_RECORDS);
     assertThat(verdict.reason()).isEqualTo("PartitionBlocked");
@@ -37,7 +36,7 @@ class RecordSymptomsTest {
   @Test
   void aProtectedRecordGetsTheRemedyOfItsWorkerAndTheSkipCommand() {
     stage = new ObservedStage("dead");
-    var wait = PartitionWait.of(WaitCause.CORRUPT_BATCH, 5, "corrupt; repair it", T0).upTo(9);
+    var wait = PartitionWait.of(ProblemCode.CORRUPT_BATCH, 5, "corrupt; repair it", T0).upTo(9);
     stage.see(0, caughtUp(0, Report.of("w-0", 1).blocked(4, wait)));
 
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).message())
@@ -204,7 +203,7 @@ class RecordSymptomsTest {
   @Test
   void aBlockEndsWithItsSkipCommandHoweverLongTheErrorIs() {
     stage.see(
-        0, caughtUp(0, Report.of("w-0", 1).blocked(4, WaitCause.UNDECIDED, "x".repeat(9000))));
+        0, caughtUp(0, Report.of("w-0", 1).blocked(4, ProblemCode.UNDECIDED, "x".repeat(9000))));
 
     assertThat(stage.verdict(SymptomType.POISON_RECORDS).message())
         .endsWith(

@@ -119,13 +119,10 @@ class ReportsWithoutCodesTest {
   }
 
   @Test
-  void eachCodeNamesAKnownReason() {
+  void eachWaitAndOutageRaisesACondition() {
     assertThat(ProblemCode.values())
-        .allSatisfy(
-            code ->
-                code.reason()
-                    .ifPresent(
-                        reason -> assertThat(ProblemReason.ofId(reason).id()).isEqualTo(reason)));
+        .filteredOn(code -> code.waitReason() != null || code.has(ProblemCode.Trait.OUTAGE))
+        .allSatisfy(code -> assertThat(ProblemReason.of(code)).isPresent());
   }
 
   private static void assertQuotedWithoutAdvice(

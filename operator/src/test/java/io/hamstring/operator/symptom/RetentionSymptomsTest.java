@@ -6,7 +6,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.OffsetJump;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.ReportParts;
 import io.hamstring.operator.telemetry.StageObservations;
@@ -155,7 +155,7 @@ class RetentionSymptomsTest {
   @ParameterizedTest
   @CsvSource({"47, NoRetentionRisk", "49, InputExpiresSoon"})
   void ageOfWaitingRecordsIsComparedWithTheInput(long minutes, String reason) {
-    see(60 * minutes, 5, Report.of("w-0", 1).blocked(0, WaitCause.STAGE_FAULT, ""));
+    see(60 * minutes, 5, Report.of("w-0", 1).blocked(0, ProblemCode.STAGE_FAULT, ""));
 
     assertThat(stage.verdict(RETENTION_RISK).reason()).isEqualTo(reason);
   }

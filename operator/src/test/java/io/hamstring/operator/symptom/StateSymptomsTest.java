@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.StateReport.Warning.Kind;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.operator.telemetry.ReportParts;
 import io.hamstring.operator.telemetry.StageChangelogs;
@@ -43,7 +42,7 @@ class StateSymptomsTest {
 
   @Test
   void fullMemoryStopsTheStageOnlyIfAllPartitionsWait() {
-    worker.blocked(0, WaitCause.STATE_MEMORY, "63 MB are used");
+    worker.blocked(0, ProblemCode.STATE_MEMORY, "63 MB are used");
     assertThat(verdictAt(0).message()).contains("in-0", "63 MB", "limits.memory");
     assertThat(verdictAt(0).stopsStage()).isTrue();
 
@@ -60,7 +59,7 @@ class StateSymptomsTest {
 
   @Test
   void slowRestoreNamesItsCause() {
-    worker.blocked(0, WaitCause.STATE_RESTORE, "because of a quota");
+    worker.blocked(0, ProblemCode.STATE_RESTORE, "because of a quota");
 
     assertThat(verdictAt(0).reason()).isEqualTo("SlowRestore");
     assertThat(verdictAt(0).message()).contains("in-0", "because of a quota");
@@ -68,8 +67,8 @@ class StateSymptomsTest {
 
   @Test
   void mismatchComesFirstAndNamesThePartition() {
-    worker.blocked(0, WaitCause.STATE_MISMATCH, "add a request with keepState");
-    worker.blocked(1, WaitCause.STATE_MEMORY, "63 MB are used");
+    worker.blocked(0, ProblemCode.STATE_MISMATCH, "add a request with keepState");
+    worker.blocked(1, ProblemCode.STATE_MEMORY, "63 MB are used");
 
     assertThat(verdictAt(0).reason()).isEqualTo("StateMismatch");
     assertThat(verdictAt(0).message()).contains("in-0", "your decision", "keepState");
@@ -77,7 +76,7 @@ class StateSymptomsTest {
 
   @Test
   void unprovenStateRecommendsTheWayOutThatLosesNothing() {
-    worker.blocked(0, WaitCause.UNPROVEN_STATE, "version v2 has written state here");
+    worker.blocked(0, ProblemCode.UNPROVEN_STATE, "version v2 has written state here");
 
     assertThat(verdictAt(0).reason()).isEqualTo("UnprovenState");
     assertThat(verdictAt(0).message())
@@ -97,12 +96,12 @@ class StateSymptomsTest {
 
   @Test
   void addedPartitionsHaveTheirOwnReasonButDoNotHideAMismatch() {
-    var grown = PartitionWait.of(WaitCause.STATE_MISMATCH, 5, "it has grown", T0);
+    var grown = PartitionWait.of(ProblemCode.STATE_MISMATCH, 5, "it has grown", T0);
     worker.blocked(0, grown.withCode(ProblemCode.PARTITIONS_ADDED));
     assertThat(verdictAt(0).reason()).isEqualTo("StatePartitionsAdded");
     assertThat(verdictAt(0).message()).contains("in-0", "your decision", "it has grown");
 
-    worker.blocked(1, WaitCause.STATE_MISMATCH, "the changelog differs");
+    worker.blocked(1, ProblemCode.STATE_MISMATCH, "the changelog differs");
     assertThat(verdictAt(0).reason()).isEqualTo("StateMismatch");
     assertThat(verdictAt(0).message()).contains("in-1", "the changelog differs");
   }

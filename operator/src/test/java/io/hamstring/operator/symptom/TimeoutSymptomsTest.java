@@ -4,10 +4,10 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.ProcessorKind;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.SlowCalls.Limit;
 import io.hamstring.contract.report.SlowCalls.TimedOutCall;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.telemetry.ReportParts;
@@ -92,7 +92,7 @@ class TimeoutSymptomsTest {
     stage = ObservedStage.of(processor);
     var call = new TimedOutCall(Limit.RESPONSE_TIMEOUT, "in-0", 5, 1, LIMIT, null);
     watch(
-        Report.of("w-0", 0).blocked(0, WaitCause.UNDECIDED, "no response").batchP99(LIMIT),
+        Report.of("w-0", 0).blocked(0, ProblemCode.UNDECIDED, "no response").batchP99(LIMIT),
         new SlowCalls(List.of(call), 1));
 
     assertThat(

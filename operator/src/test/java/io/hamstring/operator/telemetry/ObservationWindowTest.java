@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.time.Duration;
@@ -210,7 +211,7 @@ class ObservationWindowTest {
 
     assertThat(window.recoveriesAfter(T0.minusSeconds(1)))
         .extracting(WorkerRecovery::cause)
-        .containsExactly(FailureKind.MEMBERSHIP_LOST, FailureKind.MEMBERSHIP_LOST);
+        .containsExactly(ProblemCode.MEMBERSHIP_LOST, ProblemCode.MEMBERSHIP_LOST);
   }
 
   @Test
@@ -225,7 +226,7 @@ class ObservationWindowTest {
 
     assertThat(window.recoveries())
         .singleElement()
-        .returns(FailureKind.TRANSPORT_LOST, WorkerRecovery::cause)
+        .returns(ProblemCode.TRANSPORT_LOST, WorkerRecovery::cause)
         .returns(true, WorkerRecovery::lostMembership);
     assertThat(window.toPersistedWindow().losses()).hasSize(1);
   }

@@ -7,7 +7,6 @@ import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.TrialReport;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Counters;
@@ -405,7 +404,7 @@ public final class StageObservations {
           partition, WaitReason.POISON_RECORD, offset, detail, ProblemCode.FAILURE_LIMIT);
     }
 
-    public Report blocked(int partition, WaitCause cause, String detail) {
+    public Report blocked(int partition, ProblemCode cause, String detail) {
       return blocked(partition, PartitionWait.of(cause, 5, detail, T0));
     }
 

@@ -4,8 +4,8 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.LookupReport.Table;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportExtensions;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.util.List;
 import java.util.OptionalLong;
@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** Builds observations of stateless workers with 100 MiB for lookup tables, in 384 MiB. */
 public final class TableWorkers {
 
-  public static final List<WaitCause> WAIT_CAUSES =
-      Stream.of(WaitCause.values()).filter(cause -> cause.name().startsWith("TABLE_")).toList();
+  public static final List<ProblemCode> WAIT_CAUSES =
+      Stream.of(ProblemCode.values()).filter(cause -> cause.name().startsWith("TABLE_")).toList();
 
   private TableWorkers() {}
 
@@ -25,7 +25,7 @@ public final class TableWorkers {
   }
 
   /** A worker that has waited since the start of the test. With partitions, its table is loaded. */
-  public static WorkerObservation waiting(Report report, WaitCause cause, String detail) {
+  public static WorkerObservation waiting(Report report, ProblemCode cause, String detail) {
     boolean isLoaded = !report.report().partitions().isEmpty();
     var wait = new LookupReport.Wait(cause, detail, T0);
     return observed(report, false, new Table("merchants", "merchants", 5, 900, 0, isLoaded, wait));

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.hamstring.broker.BrokerRelay;
 import io.hamstring.broker.BrokerSecurity;
 import io.hamstring.contract.report.LookupReport;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.LookupTable;
@@ -436,7 +436,7 @@ class LookupTablesTest {
                 return problem().contains("grant Read on the topic");
               });
       assertAdvances("shops", shops);
-      assertThat(table("merchants").waiting().cause()).isEqualTo(WaitCause.TABLE_FORBIDDEN);
+      assertThat(table("merchants").waiting().cause()).isEqualTo(ProblemCode.TABLE_FORBIDDEN);
       kafka.createAcls(read);
       awaitOutputs();
       processor.close();

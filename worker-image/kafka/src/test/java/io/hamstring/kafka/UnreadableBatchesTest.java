@@ -3,7 +3,7 @@ package io.hamstring.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
@@ -97,7 +97,7 @@ class UnreadableBatchesTest {
     kafka.corruptBatch(in, 0, 0);
     kafka.corruptBatch(in, 0, 5);
     try (var worker = RunningWorker.copying(settings(GroupProtocol.CONSUMER), folder)) {
-      assertThat(awaitWait(worker, WaitCause.CORRUPT_BATCH))
+      assertThat(awaitWait(worker, ProblemCode.CORRUPT_BATCH))
           .returns(0L, PartitionWait::offset)
           .returns(4L, PartitionWait::endOffset);
     }
@@ -130,7 +130,7 @@ class UnreadableBatchesTest {
     RecordProcessor rejecting = (record, output) -> output.reject("not an order");
 
     try (var worker = new RunningWorker(settings(GroupProtocol.CONSUMER), folder, rejecting)) {
-      assertThat(awaitWait(worker, WaitCause.DEAD_LETTER_REFUSED).detail())
+      assertThat(awaitWait(worker, ProblemCode.DEAD_LETTER_REFUSED).detail())
           .contains("not an order", "max.request.size is 1048576", dead);
     }
     var raised = settings(GroupProtocol.CONSUMER).withProducer(large);
@@ -201,16 +201,16 @@ class UnreadableBatchesTest {
     }
   }
 
-  private static PartitionWait awaitWait(RunningWorker worker, WaitCause cause) {
+  private static PartitionWait awaitWait(RunningWorker worker, ProblemCode cause) {
     return waitFor(cause, worker.awaitReport(report -> waitFor(cause, report).isPresent()))
         .orElseThrow();
   }
 
   private static Optional<PartitionWait> unreadable(WorkerReport report) {
-    return waitFor(WaitCause.UNREADABLE_RECORDS, report);
+    return waitFor(ProblemCode.UNREADABLE_RECORDS, report);
   }
 
-  private static Optional<PartitionWait> waitFor(WaitCause cause, WorkerReport report) {
+  private static Optional<PartitionWait> waitFor(ProblemCode cause, WorkerReport report) {
     return report.partitions().stream()
         .map(PartitionReport::waiting)
         .filter(wait -> wait != null && wait.cause() == cause)

@@ -8,7 +8,7 @@ import io.hamstring.bench.support.StageSettings;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.bench.support.WorkerProcess;
 import io.hamstring.contract.names.ChangelogTopics;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import java.io.IOException;
@@ -113,7 +113,7 @@ final class DeduplicationStage {
                   .report()
                   .at("/partitions/0/waiting/cause")
                   .asText()
-                  .equals(WaitCause.STATE_MEMORY.name()));
+                  .equals(ProblemCode.STATE_MEMORY.name()));
       worker.stop();
       return committed();
     }

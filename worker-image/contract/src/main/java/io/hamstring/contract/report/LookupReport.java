@@ -55,10 +55,15 @@ public record LookupReport(List<Table> tables, long limit, boolean nearlyFull) {
   /**
    * Why the worker is waiting for a table.
    *
-   * @param cause one of the {@code TABLE_} causes, or null if this version does not know it
+   * @param cause one of the {@code TABLE_} codes, or null if this version does not know it
    * @param detail names the table, the problem and the remedy
    */
-  public record Wait(WaitCause cause, String detail, Instant since) {}
+  public record Wait(ProblemCode cause, String detail, Instant since) {
+
+    public Wait {
+      cause = ProblemCode.ifWait(cause);
+    }
+  }
 
   /** The memory of all tables. */
   public long bytes() {
@@ -76,7 +81,7 @@ public record LookupReport(List<Table> tables, long limit, boolean nearlyFull) {
   public Optional<Wait> firstWait() {
     var waits = tables.stream().map(Table::waiting).filter(Objects::nonNull).toList();
     return waits.stream()
-        .filter(wait -> wait.cause() != WaitCause.TABLE_LOADING)
+        .filter(wait -> wait.cause() != ProblemCode.TABLE_LOADING)
         .findFirst()
         .or(() -> waits.stream().findFirst());
   }

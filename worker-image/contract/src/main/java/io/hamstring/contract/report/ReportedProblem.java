@@ -2,6 +2,7 @@ package io.hamstring.contract.report;
 
 import io.hamstring.contract.report.ProblemCode.Trait;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.contract.report.WorkerReport.WaitReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,10 +45,9 @@ public record ReportedProblem(
     var problems = new ArrayList<ReportedProblem>();
     var now = report.recovery();
     if (now != null) {
-      var general = ProblemCode.general(now.cause());
       problems.add(
           new ReportedProblem(
-              report, Scope.RECOVERY, null, general, now.code(), now.since(), now.detail()));
+              report, Scope.RECOVERY, null, now.general(), now.code(), now.since(), now.detail()));
     }
     for (var owned : report.partitions()) {
       var wait = owned.waiting();
@@ -62,14 +62,14 @@ public record ReportedProblem(
     for (var table : lookup == null ? List.<LookupReport.Table>of() : lookup.tables()) {
       var wait = table.waiting();
       if (wait != null && wait.cause() != null) {
-        var code = ProblemCode.general(wait.cause());
+        var code = wait.cause();
         problems.add(
             new ReportedProblem(
                 report, Scope.TABLE, null, code, code, wait.since(), wait.detail()));
       }
     }
     for (var own : report.diagnostics().problems()) {
-      var general = ProblemCode.general(own.kind());
+      var general = ProblemCode.firstOf(own.kind());
       problems.add(
           new ReportedProblem(
               report, Scope.WORKER, null, general, own.code(), own.since(), own.detail()));
@@ -89,6 +89,11 @@ public record ReportedProblem(
 
   public boolean has(Trait trait) {
     return code.has(trait) || general.has(trait);
+  }
+
+  /** Whether a partition is blocked at a record that the stage cannot process. */
+  public boolean blocksAtRecord() {
+    return scope == Scope.PARTITION && partition.waitsFor(WaitReason.POISON_RECORD);
   }
 
   public String pod() {

@@ -15,7 +15,7 @@ public record WorkerProblem(
     Kind kind, ProblemCode code, String detail, Instant since, List<DeadLetter> deadLetters) {
 
   public WorkerProblem {
-    code = code == null ? ProblemCode.general(kind) : code;
+    code = code == null ? ProblemCode.firstOf(kind) : code;
     detail = Details.bounded(detail);
     deadLetters = deadLetters == null ? List.of() : List.copyOf(deadLetters);
   }
@@ -39,7 +39,7 @@ public record WorkerProblem(
     }
   }
 
-  /** The kinds of problems. Each has a {@link ProblemCode} with the same name. */
+  /** The kinds of problems. Each has a row in {@link ProblemCode}. */
   public enum Kind {
     /** The brokers have delayed the worker's writes in the last minute, because of a quota. */
     THROTTLED,

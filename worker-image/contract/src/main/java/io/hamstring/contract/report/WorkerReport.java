@@ -160,9 +160,13 @@ public record WorkerReport(
       Instant since) {
 
     public RecoveryInProgress {
-      code = code == null ? ProblemCode.general(cause) : code;
+      code = code == null ? ProblemCode.firstOf(cause) : code;
       detail = Details.bounded(detail);
       plan = List.copyOf(plan);
+    }
+
+    public ProblemCode general() {
+      return ProblemCode.firstOf(cause);
     }
   }
 
@@ -197,7 +201,7 @@ public record WorkerReport(
    *
    * @param offset offset of the record at which the worker waits, or -1
    * @param detail what happened, or null
-   * @param cause if it is not null, it replaces {@code reason}
+   * @param cause the general code; null if {@code reason} describes the wait fully
    * @param code the general code if there is no specific one
    * @param endOffset the offset after a record batch that can only be skipped as a whole; otherwise
    *     null
@@ -207,11 +211,12 @@ public record WorkerReport(
       long offset,
       String detail,
       Instant since,
-      WaitCause cause,
+      ProblemCode cause,
       Long endOffset,
       ProblemCode code) {
 
     public PartitionWait {
+      cause = ProblemCode.ifWait(cause);
       code = code == null ? general(reason, cause) : code;
       detail = Details.bounded(detail);
     }
@@ -221,9 +226,9 @@ public record WorkerReport(
       this(reason, offset, detail, since, null, null, null);
     }
 
-    /** Creates a wait with the reason that is nearest to its cause. */
-    public static PartitionWait of(WaitCause cause, long offset, String detail, Instant since) {
-      return new PartitionWait(cause.nearestReason(), offset, detail, since, cause, null, null);
+    /** Creates a wait with this general code. */
+    public static PartitionWait of(ProblemCode cause, long offset, String detail, Instant since) {
+      return new PartitionWait(cause.waitReason(), offset, detail, since, cause, null, null);
     }
 
     /** The same wait for all records of a batch that ends before {@code end}. */
@@ -241,13 +246,13 @@ public record WorkerReport(
       return general(reason, cause);
     }
 
-    private static ProblemCode general(WaitReason reason, WaitCause cause) {
-      var code = ProblemCode.general(cause == null ? reason : cause);
+    private static ProblemCode general(WaitReason reason, ProblemCode cause) {
+      var code = cause == null ? ProblemCode.firstOf(reason) : cause;
       return code == null ? ProblemCode.UNKNOWN_WAIT : code;
     }
   }
 
-  /** Why a partition is blocked. Each reason has a {@link ProblemCode} with the same name. */
+  /** Why a partition is blocked. A {@link ProblemCode} gives the cause in more detail. */
   public enum WaitReason {
     /** A person has to decide about a poison record, because there is no dead-letter topic. */
     POISON_RECORD,
@@ -318,8 +323,12 @@ public record WorkerReport(
       Instant at, FailureKind cause, ProblemCode code, String detail, int attempts, Duration took) {
 
     public RecoveryReport {
-      code = code == null ? ProblemCode.general(cause) : code;
+      code = code == null ? ProblemCode.firstOf(cause) : code;
       detail = Details.bounded(detail);
+    }
+
+    public ProblemCode general() {
+      return ProblemCode.firstOf(cause);
     }
   }
 }

@@ -3,37 +3,42 @@ package io.hamstring.contract.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProblemCodeTest {
 
+  /** A report contains both names, and readers of any release expect them to match. */
   @Test
-  void everyConstantOfAReportHasItsOwnGeneralCode() {
-    var names =
-        Stream.<Enum<?>[]>of(
-                FailureKind.values(),
-                WaitReason.values(),
-                WaitCause.values(),
-                WorkerProblem.Kind.values())
-            .flatMap(Stream::of)
-            .map(Enum::name)
-            .toList();
-
-    assertThat(names)
-        .doesNotHaveDuplicates()
-        .allSatisfy(name -> assertThat(ProblemCode.named(name)).isPresent());
+  void everyConstantOfAReportHasAGeneralCodeWithItsName() {
+    assertThat(
+            Stream.<Enum<?>[]>of(
+                    FailureKind.values(), WaitReason.values(), WorkerProblem.Kind.values())
+                .flatMap(Stream::of))
+        .allSatisfy(
+            constant -> assertThat(ProblemCode.firstOf(constant)).hasToString(constant.name()));
   }
 
   @Test
   void theTableAgreesWithTheReasonOnWhichATrialFails() {
-    assertThat(WaitCause.values())
-        .filteredOn(cause -> !cause.name().startsWith("TABLE_"))
+    assertThat(ProblemCode.values())
+        .filteredOn(code -> code.waitReason() != null && !code.name().startsWith("TABLE_"))
         .allSatisfy(
-            cause ->
-                assertThat(ProblemCode.general(cause).has(ProblemCode.Trait.FAILS_TRIAL))
-                    .isEqualTo(cause.nearestReason() == WaitReason.POISON_RECORD));
+            code ->
+                assertThat(code.has(ProblemCode.Trait.FAILS_TRIAL))
+                    .isEqualTo(code.waitReason() == WaitReason.POISON_RECORD));
+  }
+
+  @Test
+  void aCauseThatDescribesNoWaitIsIgnored() {
+    var cause = ProblemCode.LONG_CALL;
+    var wait = new PartitionWait(WaitReason.LEADER, 5, null, Instant.EPOCH, cause, null, null);
+
+    assertThat(wait.general()).isEqualTo(ProblemCode.LEADER);
+    assertThat(new LookupReport.Wait(cause, null, Instant.EPOCH).cause()).isNull();
   }
 
   @Test

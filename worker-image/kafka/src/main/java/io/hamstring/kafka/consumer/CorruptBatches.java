@@ -1,6 +1,6 @@
 package io.hamstring.kafka.consumer;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.kafka.common.KafkaErrorClassifier;
 import io.hamstring.kafka.common.KafkaTypeConverter;
 import io.hamstring.recovery.client.PollResult;
@@ -182,7 +182,7 @@ final class CorruptBatches {
           start,
           readable,
           System.currentTimeMillis(),
-          WaitCause.CORRUPT_BATCH,
+          ProblemCode.CORRUPT_BATCH,
           "corrupt batch: the records from offset "
               + start
               + " to "

@@ -1,6 +1,6 @@
 package io.hamstring.kafka.consumer;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.kafka.common.KafkaTypeConverter;
 import io.hamstring.kafka.internals.BatchScanner.Finding;
 import io.hamstring.recovery.client.PollResult;
@@ -260,7 +260,7 @@ final class OversizedBatches implements AutoCloseable {
         finding.offset(),
         finding.endOffset(),
         System.currentTimeMillis(),
-        WaitCause.OVERSIZED_BATCH,
+        ProblemCode.OVERSIZED_BATCH,
         "the worker crashed repeatedly while fetching, and the batch from offset %d to %d contains a record of %d MiB; increase the worker's memory so that its heap of %d MiB grows to at least %d MiB"
             .formatted(
                 finding.offset(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerRelay;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.kafka.SharedKafkaExtension;
@@ -129,7 +129,7 @@ class KafkaFeederClientTest {
     assertThatExceptionOfType(TableUnavailableException.class)
         .isThrownBy(() -> client.offsets(feeder))
         .withMessageContainingAll("stage feed", topic + " does not exist")
-        .matches(failure -> failure.waitCause() == WaitCause.TABLE_FEEDER);
+        .matches(failure -> failure.waitCause() == ProblemCode.TABLE_FEEDER);
   }
 
   @Test

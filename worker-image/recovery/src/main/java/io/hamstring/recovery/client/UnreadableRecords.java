@@ -1,6 +1,6 @@
 package io.hamstring.recovery.client;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 
@@ -11,7 +11,7 @@ import io.hamstring.stage.Partition;
  * @param offset offset of the first unreadable record
  * @param endOffset offset after the last one
  * @param timestamp when the batch was found
- * @param cause {@link WaitCause#CORRUPT_BATCH} or {@link WaitCause#OVERSIZED_BATCH}
+ * @param cause {@link ProblemCode#CORRUPT_BATCH} or {@link ProblemCode#OVERSIZED_BATCH}
  * @param reason why the batch cannot be read
  */
 public record UnreadableRecords(
@@ -19,7 +19,7 @@ public record UnreadableRecords(
     long offset,
     long endOffset,
     long timestamp,
-    WaitCause cause,
+    ProblemCode cause,
     String reason)
     implements InputRecord {
 

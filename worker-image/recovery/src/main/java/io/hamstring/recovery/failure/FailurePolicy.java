@@ -1,7 +1,7 @@
 package io.hamstring.recovery.failure;
 
 import io.hamstring.contract.Backoff;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -85,7 +85,7 @@ public final class FailurePolicy {
     boolean isHeldByRollout(PartitionState partition, InputRecord record);
 
     /** Blocks the partition at a record that must not be given up. */
-    void block(PartitionState partition, RecordFailure failure, WaitCause cause);
+    void block(PartitionState partition, RecordFailure failure, ProblemCode cause);
   }
 
   /** Creates the policy. A non-blocking stage calls no service, so its outage tolerance is zero. */
@@ -174,7 +174,9 @@ public final class FailurePolicy {
     }
     if (partition.hasCrashedInEachAttempt()) {
       poisonRecords.block(
-          partition, failure.withReason(FailureReport.crashes(failure)), WaitCause.WORKER_CRASHES);
+          partition,
+          failure.withReason(FailureReport.crashes(failure)),
+          ProblemCode.WORKER_CRASHES);
     } else {
       poisonRecords.giveUp(partition, partition.firstBatch(call, 1, context.nanos()), failure);
     }
@@ -281,7 +283,7 @@ public final class FailurePolicy {
     }
     if (cause == FailureCause.UNDECIDED || cause == FailureCause.CRASH) {
       if (isWorthReporting(failing)) {
-        waitAt(partition, WaitCause.UNDECIDED, failure);
+        waitAt(partition, ProblemCode.UNDECIDED, failure);
       }
     } else if (cause == FailureCause.TIMEOUT) {
       decideOnTimeout(partition, failing, failure);
@@ -309,7 +311,7 @@ public final class FailurePolicy {
       poisonRecords.block(partition, failure, null);
     } else if (failing.hasFailedFor(tolerance, context.nanos())
         || !partitions.settings.givesUpRecords()) {
-      waitAt(partition, WaitCause.UNDECIDED, failure);
+      waitAt(partition, ProblemCode.UNDECIDED, failure);
     } else {
       report(failure);
     }
@@ -330,7 +332,7 @@ public final class FailurePolicy {
       report(failure);
     } else if (partition.series.hasUnproven() && !batch.isReplay()) {
       var reason = FailureReport.possibleOutage(failure, onPoison.rejectDataErrors());
-      poisonRecords.block(partition, failure.withReason(reason), WaitCause.POSSIBLE_OUTAGE);
+      poisonRecords.block(partition, failure.withReason(reason), ProblemCode.POSSIBLE_OUTAGE);
     } else {
       poisonRecords.giveUp(partition, batch, failure.asUnproven());
     }
@@ -348,10 +350,10 @@ public final class FailurePolicy {
         "the stage cannot load its code: "
             + thrown
             + "; check that its class path has all dependencies";
-    waitAt(partition, WaitCause.STAGE_FAULT, new RecordFailure(record, reason, thrown, 1));
+    waitAt(partition, ProblemCode.STAGE_FAULT, new RecordFailure(record, reason, thrown, 1));
   }
 
-  private void waitAt(PartitionState partition, WaitCause cause, RecordFailure failure) {
+  private void waitAt(PartitionState partition, ProblemCode cause, RecordFailure failure) {
     partition.block(
         PartitionWait.of(cause, failure.record().offset(), failure.reason(), context.now()),
         context.nanos());

@@ -2,7 +2,6 @@ package io.hamstring.recovery.failure;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -159,7 +158,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
    */
   private boolean mayOmit(
       PartitionState partition, InFlightBatch batch, UnreadableRecords records) {
-    return records.cause() == WaitCause.CORRUPT_BATCH
+    return records.cause() == ProblemCode.CORRUPT_BATCH
         && (batch.isReplay()
             || (onPoison.deadLetterTopic() == null && canGiveUp(partition, records)));
   }
@@ -223,7 +222,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   private void blockWithoutDeadLetter(
       PartitionState partitionState, RecordFailure failure, String refusal) {
     var reason = FailureReport.deadLetterRefused(failure, refusal);
-    block(partitionState, failure.withReason(reason), WaitCause.DEAD_LETTER_REFUSED);
+    block(partitionState, failure.withReason(reason), ProblemCode.DEAD_LETTER_REFUSED);
   }
 
   /**
@@ -232,7 +231,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
    * @param cause null if the settings or a rollout do not allow the record to be given up
    */
   @Override
-  public void block(PartitionState partitionState, RecordFailure failure, WaitCause cause) {
+  public void block(PartitionState partitionState, RecordFailure failure, ProblemCode cause) {
     // The series ends at the committed offset, so the limit does not apply to a look-back.
     boolean isAtLimit =
         cause == null && !partitionState.isReplaying() && !partitionState.series.hasRoomFor(1);
@@ -261,7 +260,8 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
                     "version %s has written state here during its trial, and the record at offset %d fails: %s"
                         .formatted(writer, offset, failure.reason()))
             .map(
-                detail -> PartitionWait.of(WaitCause.UNPROVEN_STATE, offset, detail, context.now()))
+                detail ->
+                    PartitionWait.of(ProblemCode.UNPROVEN_STATE, offset, detail, context.now()))
             .orElseGet(
                 () ->
                     new PartitionWait(

@@ -1,6 +1,6 @@
 package io.hamstring.recovery.lookup;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.recovery.client.FeederClient;
 import io.hamstring.recovery.context.LoopContext;
@@ -21,7 +21,7 @@ final class FeederChain {
 
   private static final TableFollower.Delay UNKNOWN_FEEDERS =
       new TableFollower.Delay(
-          WaitCause.TABLE_FEEDER,
+          ProblemCode.TABLE_FEEDER,
           "the worker cannot read the table's feeding stages from the stage's rollout ConfigMap;"
               + " check that the operator is running and can write that ConfigMap");
 

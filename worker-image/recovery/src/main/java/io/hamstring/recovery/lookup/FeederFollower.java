@@ -1,6 +1,6 @@
 package io.hamstring.recovery.lookup;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.recovery.client.FeederClient;
 import io.hamstring.recovery.client.FeederClient.Offsets;
@@ -171,7 +171,7 @@ final class FeederFollower {
         targets.isEmpty() ? Set.<Partition>of() : behind(latest, targets.getFirst().ends());
     var input = behind.stream().findFirst().map(Partition::toString).orElse("its input");
     return new TableFollower.Delay(
-        WaitCause.TABLE_FEEDER,
+        ProblemCode.TABLE_FEEDER,
         ("stage %s feeds the table, and has not committed the earlier records of %s; resume that"
                 + " stage or resolve its problem, or set waitForFeeder: false on the table, with"
                 + " which records can miss rows")

@@ -1,8 +1,8 @@
 package io.hamstring.recovery.lookup;
 
 import io.hamstring.contract.report.LookupReport;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateUsage;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class LookupReporter {
   private final long limit;
   private final Consumer<WorkerEvent> events;
   private final Map<TableFollower, LookupReport.Wait> reported = new HashMap<>();
-  private final Map<TableFollower, WaitCause> logged = new HashMap<>();
+  private final Map<TableFollower, ProblemCode> logged = new HashMap<>();
   private final Map<TableFollower, WaitShare> waitShares = new HashMap<>();
   private boolean nearlyFull;
 
@@ -63,7 +63,7 @@ final class LookupReporter {
     var wait = waitFor(table, stateBytes);
     reported.put(table, wait);
     log(table, wait);
-    boolean waitsForCommit = wait != null && wait.cause() == WaitCause.TABLE_OPEN_TRANSACTION;
+    boolean waitsForCommit = wait != null && wait.cause() == ProblemCode.TABLE_OPEN_TRANSACTION;
     var waitShare = waitShares.computeIfAbsent(table, first -> new WaitShare(context.nanos()));
     return new LookupReport.Table(
         table.source.store().name(),
@@ -127,9 +127,9 @@ final class LookupReporter {
       return;
     }
     boolean isRoutine =
-        wait.cause() == WaitCause.TABLE_LOADING
-            || ((wait.cause() == WaitCause.TABLE_OPEN_TRANSACTION
-                    || wait.cause() == WaitCause.TABLE_FEEDER)
+        wait.cause() == ProblemCode.TABLE_LOADING
+            || ((wait.cause() == ProblemCode.TABLE_OPEN_TRANSACTION
+                    || wait.cause() == ProblemCode.TABLE_FEEDER)
                 && wait.since().plus(MIN_LOGGED_WAIT).isAfter(context.now()));
     if (!isRoutine && logged.put(table, wait.cause()) != wait.cause()) {
       events.accept(new WorkerEvent.TableProblem(wait.detail()));

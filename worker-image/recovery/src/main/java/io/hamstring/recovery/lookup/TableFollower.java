@@ -1,6 +1,6 @@
 package io.hamstring.recovery.lookup;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
@@ -131,7 +131,7 @@ final class TableFollower {
   private record Target(long poll, Map<Partition, Long> ends, long since) {}
 
   /** Why the table is not up to date. The description ends with the remedy, if there is one. */
-  record Delay(WaitCause cause, String description) {}
+  record Delay(ProblemCode cause, String description) {}
 
   TableFollower(TableSource source, LoopContext context, Consumer<WorkerEvent> events) {
     this.source = source;
@@ -454,7 +454,7 @@ final class TableFollower {
   /** Explains the wait of {@link #awaitsFirstRow}. */
   Delay emptiness() {
     return new Delay(
-        WaitCause.TABLE_EMPTY,
+        ProblemCode.TABLE_EMPTY,
         "the topic has never had a record with a key; write its rows, correct its name, or declare"
             + " the table optional if it can be empty");
   }
@@ -471,7 +471,7 @@ final class TableFollower {
     }
     if (isIncomplete) {
       return new Delay(
-          WaitCause.TABLE_INCOMPLETE,
+          ProblemCode.TABLE_INCOMPLETE,
           ("%s is not compacted and has lost records; write all rows again and then set"
                   + " cleanup.policy=compact, or declare the table optional if its rows can expire")
               .formatted(retention.incompletePartition().orElseThrow()));
@@ -481,7 +481,7 @@ final class TableFollower {
     }
     if (dropsRows() && !targets.isEmpty() && reachedPoll >= 0) {
       return new Delay(
-          WaitCause.TABLE_LOADING,
+          ProblemCode.TABLE_LOADING,
           "the table is reloaded when the stage's running calls have returned; if this persists, find out what they are waiting for");
     }
     var behind = targets.isEmpty() ? Set.<Partition>of() : partitionsBehind();
@@ -489,7 +489,7 @@ final class TableFollower {
       long position = progress.positions().getOrDefault(partition, -1L);
       if (lastStableOffsets.getOrDefault(partition, Long.MAX_VALUE) <= position) {
         return new Delay(
-            WaitCause.TABLE_OPEN_TRANSACTION,
+            ProblemCode.TABLE_OPEN_TRANSACTION,
             ("a transaction is open in %s at offset %d; commit the transactions of the topic's"
                     + " producer more often, or find a hanging one with kafka-transactions.sh")
                 .formatted(partition, position));
@@ -501,7 +501,7 @@ final class TableFollower {
       return new Delay(silence.waitCause(), silence.getMessage());
     }
     return new Delay(
-        WaitCause.TABLE_LOADING,
+        ProblemCode.TABLE_LOADING,
         (progress.isLoaded() ? "the worker is reading the latest rows" : "the table is loading")
             + "; if this persists, check the brokers and the worker's fetch quota");
   }
@@ -509,13 +509,13 @@ final class TableFollower {
   private Delay memoryShortage(long stateBytes) {
     if (stateBytes > 0) {
       return new Delay(
-          WaitCause.TABLE_TOO_LARGE,
+          ProblemCode.TABLE_TOO_LARGE,
           ("the table requires more than the %d MiB that %d MiB of state leave; add workers to spread"
                   + " the state, or raise the memory limit or stateMemoryPercent (-Xmx in the library)")
               .formatted(exceededLimit >> 20, stateBytes >> 20));
     }
     return new Delay(
-        WaitCause.TABLE_TOO_LARGE,
+        ProblemCode.TABLE_TOO_LARGE,
         ("the table requires more than the %d MiB that are available to it in each worker; raise"
                 + " the stage's memory limit or stateMemoryPercent (-Xmx in the library)")
             .formatted(exceededLimit >> 20));

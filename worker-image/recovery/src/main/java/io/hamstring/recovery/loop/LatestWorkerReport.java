@@ -3,7 +3,6 @@ package io.hamstring.recovery.loop;
 import io.hamstring.contract.report.Details;
 import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.LookupReport;
-import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.WorkerProblem;
@@ -190,10 +189,7 @@ final class LatestWorkerReport {
         .map(
             wait ->
                 new WorkerProblem(
-                    WorkerProblem.Kind.LOOKUP_TABLE,
-                    ProblemCode.general(wait.cause()),
-                    wait.detail(),
-                    wait.since()));
+                    WorkerProblem.Kind.LOOKUP_TABLE, wait.cause(), wait.detail(), wait.since()));
   }
 
   WorkerReport latest(boolean live) {

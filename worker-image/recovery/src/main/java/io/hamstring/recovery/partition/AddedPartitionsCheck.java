@@ -2,7 +2,6 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.recovery.client.AdaptiveTimeout;
@@ -118,7 +117,7 @@ public final class AddedPartitionsCheck {
     var wait =
         count.needsDecision()
             ? PartitionWait.of(
-                    WaitCause.STATE_MISMATCH,
+                    ProblemCode.STATE_MISMATCH,
                     offset,
                     GROWN.formatted(state.partition.topic(), count.accepted(), count.current()),
                     since)

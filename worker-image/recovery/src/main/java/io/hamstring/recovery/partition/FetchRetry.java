@@ -1,6 +1,6 @@
 package io.hamstring.recovery.partition;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.client.FetchFailure;
 import java.time.Duration;
@@ -22,7 +22,8 @@ public final class FetchRetry {
     retryAt = now + DELAY.toNanos();
     isDelayed = true;
     if (wait == null) {
-      wait = PartitionWait.of(WaitCause.UNREADABLE_RECORDS, failure.offset(), failure.reason(), at);
+      wait =
+          PartitionWait.of(ProblemCode.UNREADABLE_RECORDS, failure.offset(), failure.reason(), at);
     }
   }
 

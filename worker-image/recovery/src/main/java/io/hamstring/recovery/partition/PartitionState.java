@@ -1,7 +1,7 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.offsets.OffsetMetadata;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -349,7 +349,7 @@ public final class PartitionState {
     waitFor(WaitSource.RECORD, reason);
     failures.blocked(reason.offset(), now);
     passSingly();
-    mustFetchAgain = reason.cause() == WaitCause.CORRUPT_BATCH;
+    mustFetchAgain = reason.cause() == ProblemCode.CORRUPT_BATCH;
   }
 
   /**

@@ -2,7 +2,7 @@ package io.hamstring.recovery.state;
 
 import io.hamstring.contract.Backoff;
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -116,7 +116,7 @@ final class PartitionChangelog {
     var detail =
         "the changelog %s was truncated or recreated; processing resumes when the worker has rewritten it"
             .formatted(topic);
-    problem = reporter.waiting(partition, WaitCause.STATE_CHANGELOG, detail, problem);
+    problem = reporter.waiting(partition, ProblemCode.STATE_CHANGELOG, detail, problem);
     partition.setStateWait(problem);
   }
 
@@ -189,7 +189,7 @@ final class PartitionChangelog {
         retryLater(now);
         stopsPartition |= !isOptional || restorer.needsSource();
         report(
-            WaitCause.STATE_CHANGELOG,
+            ProblemCode.STATE_CHANGELOG,
             LogEnd.describeUnverified(scan.request.changelog(), unverified.end()));
       }
       case ChangelogScan.Separated _, ChangelogScan.TooLarge _ -> {
@@ -229,20 +229,20 @@ final class PartitionChangelog {
   private void unfinished(ChangelogScan.Unfinished turn, long now) {
     if (turn.isThrottled()) {
       waitsForRead(
-          WaitCause.STATE_RESTORE,
+          ProblemCode.STATE_RESTORE,
           ("the brokers delay reading the changelog %s because of a quota; the restore continues,"
                   + " and is faster with a higher consumer_byte_rate for the worker's user or client")
               .formatted(topic));
     } else if (turn.hasAdvanced()) {
       waitsForRead(
-          WaitCause.STATE_RESTORE,
+          ProblemCode.STATE_RESTORE,
           ("the changelog %s is long, because the state is large or has no recent copy there; the"
                   + " restore continues, and the worker then writes a copy if that shortens the next one")
               .formatted(topic));
     } else {
       retryLater(now);
       waitsForRead(
-          WaitCause.STATE_CHANGELOG,
+          ProblemCode.STATE_CHANGELOG,
           ("cannot read the changelog %s: nothing arrives after offset %d, because a"
                   + " transaction is still open there, or the leader does not answer")
               .formatted(topic, turn.position()));
@@ -268,7 +268,7 @@ final class PartitionChangelog {
     var mismatch = wasLogging ? Optional.<StateMismatch>empty() : startLogging(response);
     stopsPartition = mismatch.isPresent();
     if (stopsPartition) {
-      report(WaitCause.STATE_MISMATCH, mismatch.get().describe(topic));
+      report(ProblemCode.STATE_MISMATCH, mismatch.get().describe(topic));
     } else if (rejectedAfterWrites < 0) {
       problem = null;
     }
@@ -305,7 +305,7 @@ final class PartitionChangelog {
       refused(failure.getMessage(), !mayBeCreated);
     } else {
       waitsForRead(
-          WaitCause.STATE_CHANGELOG,
+          ProblemCode.STATE_CHANGELOG,
           "cannot read the changelog " + topic + ": " + failure.getMessage());
     }
   }
@@ -318,7 +318,7 @@ final class PartitionChangelog {
    * Handles a changelog read that is incomplete or has failed. A partition that still requires its
    * state stays blocked, because nothing proves that the state is lost.
    */
-  private void waitsForRead(WaitCause cause, String detail) {
+  private void waitsForRead(ProblemCode cause, String detail) {
     stopsPartition |= restorer.needsSource();
     if (restorer.needsSource() || checkpoint.isTruncated() || checkpoint.awaitsRewrite()) {
       report(cause, detail);
@@ -339,7 +339,7 @@ final class PartitionChangelog {
 
   private void refused(String reason, boolean logs) {
     stopsPartition = !isOptional;
-    problem = reporter.waiting(partition, WaitCause.STATE_CHANGELOG, reason, problem);
+    problem = reporter.waiting(partition, ProblemCode.STATE_CHANGELOG, reason, problem);
     if (logs) {
       reporter.log(partition, problem);
     }
@@ -351,7 +351,7 @@ final class PartitionChangelog {
     }
   }
 
-  private void report(WaitCause cause, String detail) {
+  private void report(ProblemCode cause, String detail) {
     problem = reporter.waiting(partition, cause, detail, problem);
     reporter.log(partition, problem);
   }

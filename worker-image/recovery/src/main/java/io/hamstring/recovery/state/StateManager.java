@@ -2,9 +2,9 @@ package io.hamstring.recovery.state;
 
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.StateUsage;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ChangelogReader;
@@ -353,7 +353,7 @@ public final class StateManager {
     assignment.waitsSince = context.nanos();
     assignment.memoryWait =
         reporter.waiting(
-            assignment.partition, WaitCause.STATE_MEMORY, detail, assignment.memoryWait);
+            assignment.partition, ProblemCode.STATE_MEMORY, detail, assignment.memoryWait);
     reporter.log(assignment.partition, assignment.memoryWait);
   }
 

@@ -1,8 +1,8 @@
 package io.hamstring.recovery.state;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.contract.report.StateReport.Warning.Kind;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
@@ -126,7 +126,7 @@ final class StateReporter {
 
   /** Creates a wait that keeps the start time of {@code previous}, which may be null. */
   PartitionWait waiting(
-      PartitionState partition, WaitCause cause, String detail, PartitionWait previous) {
+      PartitionState partition, ProblemCode cause, String detail, PartitionWait previous) {
     var since = previous == null ? context.now() : previous.since();
     return PartitionWait.of(cause, partition.offset.stateOffset(), detail, since);
   }

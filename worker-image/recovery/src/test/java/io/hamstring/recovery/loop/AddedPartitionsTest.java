@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.simulation.ResponseTimes.Request;
@@ -50,7 +49,7 @@ class AddedPartitionsTest extends StateScenario {
     flow(Duration.ofSeconds(3));
 
     assertThat(scenario.outputs()).hasSize(outputs);
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH))
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH))
         .contains("from 1 to 2 partitions", "exact results", "stateless stage", "keepState");
   }
 
@@ -82,7 +81,7 @@ class AddedPartitionsTest extends StateScenario {
             each ->
                 assertThat(each.processingLoop.report().partitions())
                     .singleElement()
-                    .returns(WaitCause.STATE_MISMATCH, report -> report.waiting().cause()));
+                    .returns(ProblemCode.STATE_MISMATCH, report -> report.waiting().cause()));
     assertThat(scenario.outputs()).containsExactly("a=1");
   }
 
@@ -207,8 +206,8 @@ class AddedPartitionsTest extends StateScenario {
     growTo(2);
     restart();
 
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("the changelog is empty");
-    assertThat(awaitWait(1, WaitCause.STATE_MISMATCH)).contains("from 1 to 2");
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("the changelog is empty");
+    assertThat(awaitWait(1, ProblemCode.STATE_MISMATCH)).contains("from 1 to 2");
   }
 
   private void growTo(int partitions) {
@@ -229,7 +228,7 @@ class AddedPartitionsTest extends StateScenario {
         .hasSize(partitions)
         .allSatisfy(
             partition -> {
-              assertThat(partition.waiting().cause()).isEqualTo(WaitCause.STATE_MISMATCH);
+              assertThat(partition.waiting().cause()).isEqualTo(ProblemCode.STATE_MISMATCH);
               assertThat(partition.waiting().code()).isEqualTo(ProblemCode.PARTITIONS_ADDED);
               assertThat(partition.waiting().detail()).contains(growth);
               assertThat(partition.waiting().offset()).isEqualTo(partition.committed());

@@ -2,7 +2,7 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
@@ -200,7 +200,7 @@ class CrashingRecordTest {
 
   private static Set<String> blockingRecords(SimulatedWorker worker) {
     return worker.processingLoop.report().partitions().stream()
-        .filter(one -> one.waiting() != null && one.waiting().cause() == WaitCause.WORKER_CRASHES)
+        .filter(one -> one.waiting() != null && one.waiting().cause() == ProblemCode.WORKER_CRASHES)
         .map(one -> one.topic() + "-" + one.partition() + "-" + one.waiting().offset())
         .collect(Collectors.toSet());
   }

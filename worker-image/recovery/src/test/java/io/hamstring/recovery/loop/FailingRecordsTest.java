@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.records.DeadLetterHeaders;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
@@ -178,7 +178,7 @@ class FailingRecordsTest {
     scenario.runFor(Duration.ofMinutes(5));
 
     assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
-    assertThat(waitOf(worker).cause()).isEqualTo(WaitCause.STAGE_FAULT);
+    assertThat(waitOf(worker).cause()).isEqualTo(ProblemCode.STAGE_FAULT);
     assertThat(waitOf(worker).detail()).contains("gson/Gson");
   }
 

@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.LookupReport;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.recovery.lookup.TableSource;
@@ -68,7 +68,7 @@ class FeedersTest {
 
   private void assertWaitsFor(String stage) {
     var wait = waitAfter(10).orElseThrow();
-    assertThat(wait.cause()).isEqualTo(WaitCause.TABLE_FEEDER);
+    assertThat(wait.cause()).isEqualTo(ProblemCode.TABLE_FEEDER);
     assertThat(wait.detail())
         .contains("lookup table merchants", "stage " + stage + " feeds", "waitForFeeder: false");
     assertThat(scenario.outputs()).isEmpty();
@@ -212,7 +212,7 @@ class FeedersTest {
 
     var wait = waitAfter(10).orElseThrow();
 
-    assertThat(wait.cause()).isEqualTo(WaitCause.TABLE_FORBIDDEN);
+    assertThat(wait.cause()).isEqualTo(ProblemCode.TABLE_FORBIDDEN);
     assertThat(wait.detail()).contains("Describe on the group parse and the topics parse-in");
     assertThat(scenario.outputs()).isEmpty();
     feeders.failure = null;

@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.LookupReport;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.LookupTableSettings;
@@ -86,7 +86,7 @@ class LookupTablesTest {
     return worker.processingLoop.report().extensions().lookup();
   }
 
-  private LookupReport.Wait assertWaits(int seconds, WaitCause cause) {
+  private LookupReport.Wait assertWaits(int seconds, ProblemCode cause) {
     var wait = lookupAfter(seconds).firstWait().orElseThrow();
     assertThat(wait.cause()).isEqualTo(cause);
     assertThat(wait.detail())
@@ -102,7 +102,7 @@ class LookupTablesTest {
     prepare(StageProcessor.of(this::enrich));
     worker = scenario.startStandby("pod");
     worker.processingLoop.assignRole(WorkerRole.STANDBY);
-    assertWaits(5, WaitCause.TABLE_OPEN_TRANSACTION);
+    assertWaits(5, ProblemCode.TABLE_OPEN_TRANSACTION);
     assertThat(report().ready()).isFalse();
     topic.writeMarker(0, true);
     scenario.runUntil(() -> report().ready());
@@ -114,8 +114,8 @@ class LookupTablesTest {
   void aWorkerThatWaitsForItsTableIsLiveAndCanStop() {
     topic.failure = TableUnavailableException.forbidden("User:shop");
     start();
-    var since = assertWaits(10, WaitCause.TABLE_FORBIDDEN).since();
-    assertThat(assertWaits(600, WaitCause.TABLE_FORBIDDEN).since()).isEqualTo(since);
+    var since = assertWaits(10, ProblemCode.TABLE_FORBIDDEN).since();
+    assertThat(assertWaits(600, ProblemCode.TABLE_FORBIDDEN).since()).isEqualTo(since);
     assertThat(report().live()).isTrue();
     assertThat(report().partitions()).isEmpty();
     worker.processingLoop.stop();
@@ -130,9 +130,9 @@ class LookupTablesTest {
     scenario.write(0, "m1");
     scenario.runFor(Duration.ofMillis(900));
     assertThat(report().partitions().get(0).waiting()).isNull();
-    assertWaits(600, WaitCause.TABLE_UNAVAILABLE);
+    assertWaits(600, ProblemCode.TABLE_UNAVAILABLE);
     assertThat(report().partitions().get(0).waiting().cause())
-        .isEqualTo(WaitCause.TABLE_UNAVAILABLE);
+        .isEqualTo(ProblemCode.TABLE_UNAVAILABLE);
     topic.failure = null;
     assertThat(finish()).isEqualTo("food");
     assertThat(scenario.outputs()).hasSize(2);
@@ -168,7 +168,7 @@ class LookupTablesTest {
     topic.canVerifyEnds = false;
     topic.write(0, "m3", "fuel");
     scenario.write(0, "m3");
-    assertWaits(20, WaitCause.TABLE_UNAVAILABLE);
+    assertWaits(20, ProblemCode.TABLE_UNAVAILABLE);
     assertThat(lookupAfter(0).isLoaded()).isTrue();
     topic.canVerifyEnds = true;
     assertThat(finish()).isEqualTo("fuel");
@@ -190,7 +190,7 @@ class LookupTablesTest {
     topic.write(0, "m2", "travel");
     scenario.runFor(Duration.ofSeconds(1));
     scenario.write(0, "m2");
-    assertThat(assertWaits(60, WaitCause.TABLE_LOADING).detail()).contains("running calls");
+    assertThat(assertWaits(60, ProblemCode.TABLE_LOADING).detail()).contains("running calls");
     worker.batchesHang = false;
     finish();
     assertThat(scenario.outputs()).containsExactly("food", "food", "travel");
@@ -204,7 +204,7 @@ class LookupTablesTest {
     topic.readFailure = TableUnavailableException.forbidden("User:shop");
     topic.write(0, "m2", "travel");
     scenario.write(0, "m2");
-    assertWaits(10, WaitCause.TABLE_FORBIDDEN);
+    assertWaits(10, ProblemCode.TABLE_FORBIDDEN);
     topic.readFailure = null;
 
     assertThat(finishAfterCompactingSecondRow()).isEqualTo("fuel");
@@ -219,7 +219,7 @@ class LookupTablesTest {
     topic.write(0, "m2", "travel");
     scenario.runFor(Duration.ofSeconds(1));
     scenario.write(0, "m2");
-    assertWaits(10, WaitCause.TABLE_LOADING);
+    assertWaits(10, ProblemCode.TABLE_LOADING);
 
     assertThat(finishAfterCompactingSecondRow()).isEqualTo("fuel");
   }
@@ -251,7 +251,7 @@ class LookupTablesTest {
 
     topic.write(0, "m3", "fuel");
     scenario.write(0, "m3");
-    assertWaits(2, WaitCause.TABLE_OPEN_TRANSACTION);
+    assertWaits(2, ProblemCode.TABLE_OPEN_TRANSACTION);
     topic.writeMarker(0, true);
     assertThat(finish()).isEqualTo("fuel");
     assertThat(scenario.outputs()).hasSize(1_302).containsOnly("food", "travel", "fuel");
@@ -273,9 +273,10 @@ class LookupTablesTest {
   void aTableThatDoesNotFitStopsLoadingUntilItIsSmaller() {
     writeLargeRows(0, 150, LARGE);
     start();
-    assertThat(assertWaits(20, WaitCause.TABLE_TOO_LARGE).detail()).contains("stateMemoryPercent");
+    assertThat(assertWaits(20, ProblemCode.TABLE_TOO_LARGE).detail())
+        .contains("stateMemoryPercent");
     for (int i = 0; i < 100; i++) {
-      assertWaits(2, WaitCause.TABLE_TOO_LARGE);
+      assertWaits(2, ProblemCode.TABLE_TOO_LARGE);
       assertThat(lookupAfter(0).bytes()).isLessThanOrEqualTo(100_000);
       assertThat(report().ready()).isFalse();
     }
@@ -289,9 +290,9 @@ class LookupTablesTest {
     startWithOneRow();
     writeLargeRows(0, 150, LARGE);
     scenario.write(0, "149");
-    assertWaits(30, WaitCause.TABLE_TOO_LARGE);
+    assertWaits(30, ProblemCode.TABLE_TOO_LARGE);
     assertThat(lookupAfter(0).bytes()).isBetween(99_000L, 100_000L);
-    assertWaits(300, WaitCause.TABLE_TOO_LARGE);
+    assertWaits(300, ProblemCode.TABLE_TOO_LARGE);
     assertThat(scenario.outputs()).hasSize(1);
   }
 
@@ -315,7 +316,7 @@ class LookupTablesTest {
     assertThat(lookupAfter(2).nearlyFull()).isFalse();
 
     writeLargeRows(100, 150, LARGE);
-    assertThat(assertWaits(10, WaitCause.TABLE_TOO_LARGE).detail())
+    assertThat(assertWaits(10, ProblemCode.TABLE_TOO_LARGE).detail())
         .contains("of state", "add workers");
     assertThat(lookupAfter(0).bytes() + report().diagnostics().state().bytes()).isLessThan(107_000);
   }
@@ -329,14 +330,14 @@ class LookupTablesTest {
     assertThat(lookupAfter(10).firstWait()).isEmpty();
     assertThat(report().ready()).isTrue();
     scenario.write(0, "m1");
-    assertThat(assertWaits(60, WaitCause.TABLE_EMPTY).detail()).contains("optional");
+    assertThat(assertWaits(60, ProblemCode.TABLE_EMPTY).detail()).contains("optional");
     topic.write(0, "m1", "food");
     assertThat(finish()).isEqualTo("food");
 
     topic.recreate(1);
     scenario.runFor(Duration.ofSeconds(1));
     scenario.write(0, "m1");
-    assertWaits(60, WaitCause.TABLE_EMPTY);
+    assertWaits(60, ProblemCode.TABLE_EMPTY);
     topic.write(0, "m1", null);
     assertThat(finish()).isEqualTo("null");
     assertThat(scenario.outputs()).hasSize(2);
@@ -442,7 +443,7 @@ class LookupTablesTest {
       start();
     }
     scenario.write(0, "m0");
-    assertThat(assertWaits(100, WaitCause.TABLE_INCOMPLETE).detail()).contains("table-0");
+    assertThat(assertWaits(100, ProblemCode.TABLE_INCOMPLETE).detail()).contains("table-0");
     assertThat(scenario.outputs()).hasSize(isRunning ? 1 : 0);
 
     topic.write(0, "m0", "rewritten");

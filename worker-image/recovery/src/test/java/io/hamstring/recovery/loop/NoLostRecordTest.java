@@ -2,7 +2,7 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
@@ -52,7 +52,7 @@ class NoLostRecordTest {
     assertThat(waitIn(0)).isNull();
     runWithTraffic(Duration.ofSeconds(30));
 
-    assertBlocked(1, WaitCause.UNDECIDED);
+    assertBlocked(1, ProblemCode.UNDECIDED);
     assertEndsWithoutDeadLetters();
   }
 
@@ -75,7 +75,7 @@ class NoLostRecordTest {
 
     scenario.runFor(Duration.ofSeconds(20));
 
-    assertBlocked(0, WaitCause.UNDECIDED);
+    assertBlocked(0, ProblemCode.UNDECIDED);
   }
 
   @Test
@@ -132,7 +132,7 @@ class NoLostRecordTest {
     worker = scenario.killAndRestart(worker);
     scenario.runFor(TOLERANCE.multipliedBy(2));
 
-    assertBlocked(2, WaitCause.POSSIBLE_OUTAGE);
+    assertBlocked(2, ProblemCode.POSSIBLE_OUTAGE);
     isMended = true;
     scenario.runUntilNoLag();
     assertThat(scenario.texts(Scenario.DEAD)).containsExactly("bug 1", "invalid");
@@ -194,7 +194,7 @@ class NoLostRecordTest {
 
     scenario.runFor(Duration.ofSeconds(20));
 
-    assertBlocked(0, WaitCause.WORKER_CRASHES);
+    assertBlocked(0, ProblemCode.WORKER_CRASHES);
     assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
   }
 
@@ -212,7 +212,7 @@ class NoLostRecordTest {
 
     runWithTraffic(Duration.ofSeconds(40));
 
-    assertBlocked(4, WaitCause.DEAD_LETTER_REFUSED);
+    assertBlocked(4, ProblemCode.DEAD_LETTER_REFUSED);
     assertThat(waitIn(0).detail()).contains(limit, "not an order");
     assertThat(scenario.texts(Scenario.DEAD)).containsExactly("invalid");
     assertThat(scenario.kafka.committed(Scenario.partition(3))).isGreaterThan(30);
@@ -241,7 +241,7 @@ class NoLostRecordTest {
 
     scenario.runFor(Duration.ofSeconds(20));
 
-    assertBlocked(1, WaitCause.CORRUPT_BATCH);
+    assertBlocked(1, ProblemCode.CORRUPT_BATCH);
     assertThat(waitIn(0).endOffset()).isEqualTo(4);
     scenario.kafka.corrupt(Scenario.partition(0), 1, 1);
     scenario.runFor(Duration.ofSeconds(61));
@@ -259,7 +259,7 @@ class NoLostRecordTest {
 
     scenario.runFor(TOLERANCE.plusSeconds(20));
 
-    assertBlocked(2, WaitCause.UNDECIDED);
+    assertBlocked(2, ProblemCode.UNDECIDED);
   }
 
   private void process(InputRecord record, RecordOutput output) throws Exception {
@@ -310,7 +310,7 @@ class NoLostRecordTest {
         .orElse(null);
   }
 
-  private void assertBlocked(long offset, WaitCause cause) {
+  private void assertBlocked(long offset, ProblemCode cause) {
     assertThat(scenario.kafka.committed(Scenario.partition(0))).isEqualTo(offset);
     assertThat(waitIn(0))
         .isNotNull()

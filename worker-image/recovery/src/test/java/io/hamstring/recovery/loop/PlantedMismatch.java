@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.simulation.ChangelogWriter;
 import io.hamstring.recovery.simulation.SimulatedKafka;
@@ -58,7 +58,7 @@ record PlantedMismatch(SimulatedKafka kafka, Partition partition, long offset, i
   boolean isReportedBy(SimulatedWorker worker) {
     return worker.processingLoop.report().partitions().stream()
         .filter(each -> each.partition() == partition.number() && each.waiting() != null)
-        .anyMatch(each -> each.waiting().cause() == WaitCause.STATE_MISMATCH);
+        .anyMatch(each -> each.waiting().cause() == ProblemCode.STATE_MISMATCH);
   }
 
   /** Commits a decision, as the operator does. No worker may be running. */

@@ -2,7 +2,7 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.offsets.FoundState;
 import io.hamstring.contract.records.StateDecision;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.StateCheckpoint;
 import io.hamstring.recovery.partition.TestPartitions;
@@ -57,7 +57,7 @@ final class PlantedTruncation {
     boolean isInDoubt =
         owners()
             .map(owner -> owner.report().waiting())
-            .anyMatch(wait -> wait != null && wait.cause() == WaitCause.STATE_MISMATCH);
+            .anyMatch(wait -> wait != null && wait.cause() == ProblemCode.STATE_MISMATCH);
     if (isInDoubt) {
       simulation.stage.restartAround(
           () -> PlantedMismatch.found(kafka, partition).decide(StateDecision.DISCARD));

@@ -2,7 +2,7 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
@@ -63,7 +63,7 @@ class ReleasedDataTest {
     scenario.runFor(Duration.ofSeconds(10));
 
     assertThat(next.processingLoop.report().partitions().get(0).waiting().cause())
-        .isEqualTo(WaitCause.WORKER_CRASHES);
+        .isEqualTo(ProblemCode.WORKER_CRASHES);
     assertThat(crashing.batchSizes).containsExactly(1);
   }
 

@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.LookupReport;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.simulation.SimulatedTable;
@@ -80,7 +80,7 @@ class SeveralTablesTest {
 
     var reports = reportsAfter(60);
 
-    assertThat(reports.get(0).waiting().cause()).isEqualTo(WaitCause.TABLE_MISSING);
+    assertThat(reports.get(0).waiting().cause()).isEqualTo(ProblemCode.TABLE_MISSING);
     assertThat(reports.get(1).waiting()).isNull();
     assertThat(reports.get(1).rows()).isOne();
     assertThat(client.requests).containsOnly(Set.of("cards"));
@@ -102,7 +102,7 @@ class SeveralTablesTest {
     for (int row = 1; row <= 60; row++) {
       shops.write(0, "row" + row, "value");
       var reports = reportsAfter(1);
-      assertThat(reports.get(0).waiting().cause()).isEqualTo(WaitCause.TABLE_FORBIDDEN);
+      assertThat(reports.get(0).waiting().cause()).isEqualTo(ProblemCode.TABLE_FORBIDDEN);
       assertThat(reports.get(0).waiting().since()).isEqualTo(since);
       assertThat(reports.get(1).waiting()).isNull();
     }
@@ -119,12 +119,12 @@ class SeveralTablesTest {
     cards.readFailure = TableUnavailableException.forbidden("User:shop");
     cards.writeInTransaction(0, "key", "2");
     scenario.write(0, "record");
-    assertThat(reportsAfter(10).get(0).waiting().cause()).isEqualTo(WaitCause.TABLE_FORBIDDEN);
+    assertThat(reportsAfter(10).get(0).waiting().cause()).isEqualTo(ProblemCode.TABLE_FORBIDDEN);
 
     cards.readFailure = null;
 
     assertThat(reportsAfter(20).get(0).waiting().cause())
-        .isEqualTo(WaitCause.TABLE_OPEN_TRANSACTION);
+        .isEqualTo(ProblemCode.TABLE_OPEN_TRANSACTION);
   }
 
   @Test

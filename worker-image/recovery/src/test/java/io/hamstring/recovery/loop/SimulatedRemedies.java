@@ -1,6 +1,6 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.loop.SimulatedInput.Plant;
 import io.hamstring.stage.InputRecord;
@@ -18,12 +18,12 @@ import java.util.Set;
  */
 final class SimulatedRemedies {
 
-  static final List<WaitCause> CAUSES =
+  static final List<ProblemCode> CAUSES =
       List.of(
-          WaitCause.POSSIBLE_OUTAGE,
-          WaitCause.WORKER_CRASHES,
-          WaitCause.DEAD_LETTER_REFUSED,
-          WaitCause.CORRUPT_BATCH);
+          ProblemCode.POSSIBLE_OUTAGE,
+          ProblemCode.WORKER_CRASHES,
+          ProblemCode.DEAD_LETTER_REFUSED,
+          ProblemCode.CORRUPT_BATCH);
 
   private final StageSimulation simulation;
   private final Random random;
@@ -100,10 +100,10 @@ final class SimulatedRemedies {
     if (simulation.input.plant(partition, wait.offset()) != null) {
       remedied.add(simulation.input.record(partition, wait.offset()).id());
     }
-    if (wait.cause() == WaitCause.CORRUPT_BATCH) {
+    if (wait.cause() == ProblemCode.CORRUPT_BATCH) {
       // An empty range replaces the corrupt one.
       simulation.kafka.corrupt(partition, wait.offset(), wait.offset());
-    } else if (wait.cause() == WaitCause.WORKER_CRASHES) {
+    } else if (wait.cause() == ProblemCode.WORKER_CRASHES) {
       simulation.stage.releaseNewVersion();
       worker.processingLoop.stop();
     }

@@ -2,7 +2,6 @@ package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.partition.PartitionPhase;
@@ -120,7 +119,7 @@ final class SimulationRules {
   }
 
   private boolean isTrue(SimulatedWorker worker, Partition partition, PartitionWait wait) {
-    if (wait.cause() == WaitCause.UNDECIDED) {
+    if (wait.cause() == ProblemCode.UNDECIDED) {
       return hasFailed(partition, wait) || worker.wasInterruptedAt(partition, wait.offset());
     }
     if (EnumSet.range(ProblemCode.POSSIBLE_OUTAGE, ProblemCode.OVERSIZED_BATCH)

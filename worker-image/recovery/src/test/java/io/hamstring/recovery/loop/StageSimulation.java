@@ -4,7 +4,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.BatchSettings;
@@ -200,7 +200,7 @@ public final class StageSimulation implements SimulatedStage.Programs {
     var expected = new HashSet<Enum<?>>(List.of(CorePath.values()));
     expected.addAll(List.of(SimulatedInput.Plant.values()));
     expected.addAll(SimulatedRemedies.CAUSES);
-    expected.add(WaitCause.UNDECIDED);
+    expected.add(ProblemCode.UNDECIDED);
     expected.addAll(EnumSet.complementOf(EnumSet.of(PartitionPhase.RELEASED)));
     expected.addAll(
         List.of(

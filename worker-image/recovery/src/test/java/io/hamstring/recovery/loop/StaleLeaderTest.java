@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.simulation.StaleLeaders;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -97,7 +97,7 @@ class StaleLeaderTest extends StateScenario {
       restart();
     }
 
-    assertThat(awaitWait(0, WaitCause.STATE_CHANGELOG)).contains(CHANGELOG, "other brokers");
+    assertThat(awaitWait(0, ProblemCode.STATE_CHANGELOG)).contains(CHANGELOG, "other brokers");
 
     leaders.otherBrokersRespond = true;
     assertThatNothingIsLostOrRepeated();

@@ -7,7 +7,7 @@ import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.offsets.CopyMark;
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.context.CopyLimits;
@@ -209,7 +209,7 @@ class StateCopyTest extends StateScenario {
     long end = log().end();
     restart();
 
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("a tool moved");
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("a tool moved");
     assertThat(log().end()).isEqualTo(end);
     commit(2, text -> ReplayMetadata.decided(text, "id", StateDecision.KEEP, 2));
     assertThat(bytesOfNextRestore()).isGreaterThan(TWO_MEGABYTES);

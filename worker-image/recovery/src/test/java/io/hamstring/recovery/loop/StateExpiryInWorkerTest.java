@@ -2,8 +2,8 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateReport.Warning;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordOutput;
@@ -172,7 +172,7 @@ class StateExpiryInWorkerTest extends StateScenario {
     restartWithHeap(SMALL_HEAP);
     processIn(0, keysAtOnce(700));
     scenario.write(0, ("x".repeat(3_000) + "@" + 10 * MINUTE));
-    awaitWait(0, WaitCause.STATE_MEMORY);
+    awaitWait(0, ProblemCode.STATE_MEMORY);
 
     assertThat(processIn(0, Collections.nCopies(2, "y@" + 10 * MINUTE)))
         .containsExactly("1", "1", "2");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.simulation.ChangelogWriter;
@@ -70,7 +70,7 @@ class StateMismatchTest extends StateScenario {
 
     for (int run = 0; run < 2; run++) {
       restart();
-      assertThat(awaitWait(0, WaitCause.STATE_MISMATCH))
+      assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH))
           .contains(damage.cause, "keepState", "discardState", "onStateMismatch");
       stop();
     }
@@ -127,7 +127,7 @@ class StateMismatchTest extends StateScenario {
   void repairedChangelogNeedsNoDecision() {
     cause(Damage.WRONG_KEY);
     restart();
-    awaitWait(0, WaitCause.STATE_MISMATCH);
+    awaitWait(0, ProblemCode.STATE_MISMATCH);
     changelogWriter().write(FOREIGN_KEY, null);
 
     assertThat(process()).containsExactly("a=3");
@@ -143,7 +143,7 @@ class StateMismatchTest extends StateScenario {
     scenario.write(1, "c");
     restart();
 
-    awaitWait(0, WaitCause.STATE_MISMATCH);
+    awaitWait(0, ProblemCode.STATE_MISMATCH);
     assertThat(scenario.outputs()).endsWith("a=2", "c=1");
   }
 
@@ -152,7 +152,7 @@ class StateMismatchTest extends StateScenario {
     recreateChangelog();
     restart();
 
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("the changelog is empty");
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("the changelog is empty");
   }
 
   @Test
@@ -160,7 +160,7 @@ class StateMismatchTest extends StateScenario {
     scenario.kafka.deleteRecordsBefore(FIRST, 3);
     scenario.kafka.expireOffsets(Duration.ZERO);
     restart();
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("no committed offset");
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("no committed offset");
 
     decide(StateDecision.KEEP);
     assertThat(process("a")).containsExactly("a=3");
@@ -174,7 +174,7 @@ class StateMismatchTest extends StateScenario {
 
     for (int run = 0; run < 2; run++) {
       restart();
-      assertThat(awaitWait(0, WaitCause.STATE_MISMATCH))
+      assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH))
           .contains("no committed offset", "twice", "keepState", "discardState");
       stop();
     }
@@ -199,7 +199,7 @@ class StateMismatchTest extends StateScenario {
   void missingOffsetThatIsSetAgainContinuesExactly() {
     scenario.kafka.expireOffsets(Duration.ZERO);
     restart();
-    awaitWait(0, WaitCause.STATE_MISMATCH);
+    awaitWait(0, ProblemCode.STATE_MISMATCH);
     stop();
     setOffset(3, metadata -> "");
     decide(StateDecision.KEEP);
@@ -211,11 +211,11 @@ class StateMismatchTest extends StateScenario {
   void missingOffsetIsNotHiddenByAnOwnerThatDoesNotGetToRestore() {
     scenario.kafka.expireOffsets(Duration.ZERO);
     restartWithHeap(20);
-    awaitWait(0, WaitCause.STATE_MEMORY);
+    awaitWait(0, ProblemCode.STATE_MEMORY);
     stop();
     restartWithHeap(800_000);
 
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("no committed offset");
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("no committed offset");
   }
 
   @Test
@@ -289,7 +289,7 @@ class StateMismatchTest extends StateScenario {
     }
     // This owner commits offset 0, but does not get to restore.
     restartWithHeap(20);
-    awaitWait(0, WaitCause.STATE_MEMORY);
+    awaitWait(0, ProblemCode.STATE_MEMORY);
     stop();
     restartWithHeap(800_000);
 
@@ -318,7 +318,7 @@ class StateMismatchTest extends StateScenario {
   /** Lets the partition wait, stops the worker and commits the decision, as the operator does. */
   private void decide(StateDecision decision) {
     restart();
-    awaitWait(0, WaitCause.STATE_MISMATCH);
+    awaitWait(0, ProblemCode.STATE_MISMATCH);
     stop();
     long offset = scenario.kafka.committed(FIRST);
     setOffset(offset, metadata -> ReplayMetadata.decided(metadata, "id", decision, offset));

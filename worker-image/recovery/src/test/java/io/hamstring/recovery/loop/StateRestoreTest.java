@@ -2,7 +2,7 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -87,7 +87,7 @@ class StateRestoreTest extends StateScenario {
     scenario.runUntil(() -> scenario.kafka.changelogRecordsRead() > before + 100);
     assertThat(worker.loggedStateProblems).singleElement().asString().contains("a quota");
     scenario.kafka.changelogRecordsPerTurn(0);
-    assertThat(awaitWait(0, WaitCause.STATE_CHANGELOG)).contains("nothing arrives");
+    assertThat(awaitWait(0, ProblemCode.STATE_CHANGELOG)).contains("nothing arrives");
     scenario.kafka.changelogRecordsPerTurn(5);
     scenario.runUntil(() -> scenario.kafka.changelogRecordsRead() > before + 200);
     int stored = scenario.kafka.changelog(new Partition(CHANGELOG, 0)).size();
@@ -145,7 +145,7 @@ class StateRestoreTest extends StateScenario {
 
     recreateChangelog();
 
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("the changelog is empty");
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("the changelog is empty");
   }
 
   @Test
@@ -154,7 +154,7 @@ class StateRestoreTest extends StateScenario {
     scenario.kafka.addPartitions(Scenario.IN, 2);
     scenario.write(0, "a");
     scenario.write(1, "b");
-    awaitWait(1, WaitCause.STATE_CHANGELOG);
+    awaitWait(1, ProblemCode.STATE_CHANGELOG);
     assertThat(scenario.outputs()).containsExactly("a=1");
 
     scenario.kafka.addPartitions(CHANGELOG, 2);
@@ -202,7 +202,7 @@ class StateRestoreTest extends StateScenario {
     process("a", "b");
     scenario.kafka.delete(CHANGELOG);
     scenario.write(0, "a");
-    awaitWait(0, WaitCause.STATE_CHANGELOG);
+    awaitWait(0, ProblemCode.STATE_CHANGELOG);
     recreateChangelog();
     assertThat(process()).containsExactly("a=2");
 
@@ -270,7 +270,7 @@ class StateRestoreTest extends StateScenario {
     addSecondPartition();
     scenario.write(0, "+20000", "a");
     scenario.write(1, "b");
-    assertThat(awaitWait(0, WaitCause.STATE_CHANGELOG)).contains("max.message.bytes");
+    assertThat(awaitWait(0, ProblemCode.STATE_CHANGELOG)).contains("max.message.bytes");
     assertThat(scenario.outputs()).containsExactly("b=1");
 
     scenario.kafka.rejectOutputs(record -> false);
@@ -285,7 +285,7 @@ class StateRestoreTest extends StateScenario {
     addSecondPartition();
     restartWithHeap(80_000);
     scenario.write(0, "a", "+6000", "+6000", "+6000", "+6000", "a");
-    assertThat(awaitWait(0, WaitCause.STATE_MEMORY)).contains("more memory");
+    assertThat(awaitWait(0, ProblemCode.STATE_MEMORY)).contains("more memory");
     scenario.write(1, "b");
     scenario.runUntil(() -> scenario.outputs().contains("b=1"));
     assertThat(report().bytes()).isBetween(1L, report().limit());
@@ -300,7 +300,7 @@ class StateRestoreTest extends StateScenario {
     start(0);
     process("a", "+9000", "+9000", "+9000");
     restartWithHeap(80_000);
-    awaitWait(0, WaitCause.STATE_MEMORY);
+    awaitWait(0, ProblemCode.STATE_MEMORY);
     worker.processingLoop.stop();
     scenario.runUntil(worker.processingLoop::isStopped);
 
@@ -344,7 +344,7 @@ class StateRestoreTest extends StateScenario {
     scenario.write(0, "a");
     scenario.write(1, "a");
 
-    awaitWait(1, WaitCause.STATE_MEMORY);
+    awaitWait(1, ProblemCode.STATE_MEMORY);
     assertThat(scenario.outputs()).containsExactly("a=1", "a=1", "a=2");
     assertThat(report().bytes()).isBetween(1L, report().limit());
 
@@ -392,7 +392,7 @@ class StateRestoreTest extends StateScenario {
     scenario.kafka.writeBytes(FIRST, "key-é=1".getBytes(StandardCharsets.ISO_8859_1));
     scenario.runFor(Duration.ofMinutes(3));
 
-    assertThat(awaitWait(0, WaitCause.UNDECIDED)).contains("use key()");
+    assertThat(awaitWait(0, ProblemCode.UNDECIDED)).contains("use key()");
     assertThat(scenario.texts(Scenario.DEAD)).hasSize(1);
     assertThat(report().entries()).isEqualTo(1);
   }
@@ -416,7 +416,7 @@ class StateRestoreTest extends StateScenario {
     scenario.kafka.create(Scenario.IN, 1, 1_000);
     scenario.write(0, "old");
     worker = scenario.start("pod");
-    awaitWait(0, WaitCause.STATE_CHANGELOG);
+    awaitWait(0, ProblemCode.STATE_CHANGELOG);
     scenario.write(0, "a");
     recreateChangelog();
     restart();

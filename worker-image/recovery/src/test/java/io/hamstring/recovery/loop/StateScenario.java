@@ -3,8 +3,8 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.records.StateDecision;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateReport;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.stage.Partition;
@@ -79,7 +79,7 @@ abstract class StateScenario {
     return scenario.outputs().stream().skip(before).toList();
   }
 
-  String awaitWait(int partition, WaitCause cause) {
+  String awaitWait(int partition, ProblemCode cause) {
     scenario.runFor(Duration.ofSeconds(50));
     var wait = worker.processingLoop.report().partitions().get(partition).waiting();
     assertThat(wait).extracting(PartitionWait::cause).isEqualTo(cause);

@@ -2,8 +2,8 @@ package io.hamstring.recovery.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateUsage;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.settings.StateMemory;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.stage.InputRecord;
@@ -95,7 +95,7 @@ class StateUsageTest extends StateScenario {
   void storeThatCannotBeRestoredIsNotReportedAsEmpty() {
     after(0, records('+', 0, 90, 0));
     restartWithHeap(200 * ENTRY_BYTES);
-    awaitWait(0, WaitCause.STATE_MEMORY);
+    awaitWait(0, ProblemCode.STATE_MEMORY);
 
     assertThat(usage().stores()).map(StateUsage.Store::partition).containsExactly(1);
     assertThat(usage().awaitedBytes()).isGreaterThan(50 * ENTRY_BYTES);
@@ -113,7 +113,7 @@ class StateUsageTest extends StateScenario {
 
   private Instant blockFirstPartition(int firstKey) {
     scenario.write(0, records('+', firstKey, firstKey + 50, 0).toArray(String[]::new));
-    awaitWait(0, WaitCause.STATE_MEMORY);
+    awaitWait(0, ProblemCode.STATE_MEMORY);
     return worker.processingLoop.report().partitions().get(0).waiting().since();
   }
 }

@@ -3,8 +3,8 @@ package io.hamstring.recovery.loop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.hamstring.contract.records.StateDecision;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateReport;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.recovery.partition.ChangelogUpdate;
 import io.hamstring.recovery.simulation.ChangelogWriter;
 import io.hamstring.recovery.simulation.SimulatedKafka;
@@ -343,11 +343,11 @@ final class StoreWorkload implements Workload {
 
   /** Connections fail at random, and one worker may get all partitions. */
   @Override
-  public boolean mayWait(Partition partition, WaitCause cause) {
-    return cause == WaitCause.STATE_CHANGELOG
-        || cause == WaitCause.STATE_RESTORE
-        || (cause == WaitCause.STATE_MEMORY && hasSmallMemory)
-        || (cause == WaitCause.STATE_MISMATCH && isDamaged(partition));
+  public boolean mayWait(Partition partition, ProblemCode cause) {
+    return cause == ProblemCode.STATE_CHANGELOG
+        || cause == ProblemCode.STATE_RESTORE
+        || (cause == ProblemCode.STATE_MEMORY && hasSmallMemory)
+        || (cause == ProblemCode.STATE_MISMATCH && isDamaged(partition));
   }
 
   private boolean isDamaged(Partition partition) {

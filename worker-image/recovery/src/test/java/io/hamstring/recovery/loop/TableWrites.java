@@ -1,6 +1,6 @@
 package io.hamstring.recovery.loop;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.simulation.SimulatedKafka;
@@ -100,10 +100,10 @@ final class TableWrites {
   }
 
   /** Simulated time jumps, so the brokers can seem unavailable at any time. */
-  boolean mayCause(WaitCause cause) {
-    return cause != WaitCause.TABLE_FORBIDDEN
-        && cause != WaitCause.TABLE_TOO_LARGE
-        && (cause != WaitCause.TABLE_MISSING || wasMissing);
+  boolean mayCause(ProblemCode cause) {
+    return cause != ProblemCode.TABLE_FORBIDDEN
+        && cause != ProblemCode.TABLE_TOO_LARGE
+        && (cause != ProblemCode.TABLE_MISSING || wasMissing);
   }
 
   void mend() {

@@ -6,7 +6,6 @@ import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.SlowCalls.Limit;
 import io.hamstring.contract.report.SlowCalls.TimedOutCall;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettings.RecordLimits;
@@ -59,7 +58,7 @@ class TimedOutCallsTest {
         .returns(Scenario.POLL_INTERVAL, TimedOutCall::maxPollInterval);
     var wait = worker.processingLoop.report().partitions().get(0).waiting();
     assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
-    assertThat(wait.cause()).isEqualTo(WaitCause.UNDECIDED);
+    assertThat(wait.cause()).isEqualTo(ProblemCode.UNDECIDED);
     assertThat(wait.detail())
         .isEqualTo(
             "java.util.concurrent.TimeoutException: the call exceeded timeouts.maxPollInterval (2m)");

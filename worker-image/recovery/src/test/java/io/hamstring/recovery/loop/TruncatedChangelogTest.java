@@ -3,7 +3,7 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.simulation.ChangelogWriter;
 import io.hamstring.recovery.simulation.SimulatedChangelog;
@@ -172,7 +172,7 @@ class TruncatedChangelogTest extends StateScenario {
         });
     scenario.write(0, "other");
 
-    assertThat(awaitWait(0, WaitCause.STATE_CHANGELOG)).contains(CHANGELOG);
+    assertThat(awaitWait(0, ProblemCode.STATE_CHANGELOG)).contains(CHANGELOG);
     assertThat(scenario.kafka.lag()).isEqualTo(2);
 
     scenario.kafka.changelogRecordsPerTurn(Integer.MAX_VALUE);
@@ -201,7 +201,7 @@ class TruncatedChangelogTest extends StateScenario {
 
     restart();
 
-    assertThat(awaitWait(0, WaitCause.STATE_MISMATCH)).contains("lost a record");
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("lost a record");
   }
 
   @Test

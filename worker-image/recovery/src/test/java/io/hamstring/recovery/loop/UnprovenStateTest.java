@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.records.WorkerVersion;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.simulation.ChangelogWriter;
@@ -59,7 +59,7 @@ class UnprovenStateTest extends StateScenario {
 
     for (int start = 0; start < 2; start++) {
       scenario.runFor(Duration.ofMinutes(10));
-      assertThat(awaitWait(0, WaitCause.UNPROVEN_STATE)).contains("version new", "NumberFormat");
+      assertThat(awaitWait(0, ProblemCode.UNPROVEN_STATE)).contains("version new", "NumberFormat");
       run(OLD);
     }
     assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
@@ -147,7 +147,7 @@ class UnprovenStateTest extends StateScenario {
     process("a");
     run(OLD);
     scenario.write(0, "a");
-    awaitWait(0, WaitCause.UNPROVEN_STATE);
+    awaitWait(0, ProblemCode.UNPROVEN_STATE);
   }
 
   /** Kills the worker, so that only its commits can tell the next one anything. */

@@ -1,7 +1,7 @@
 package io.hamstring.recovery.loop;
 
 import io.hamstring.contract.records.StateDecision;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
@@ -58,7 +58,7 @@ interface Workload {
   }
 
   /** Whether a partition has a true reason to wait for this. */
-  default boolean mayWait(Partition partition, WaitCause cause) {
+  default boolean mayWait(Partition partition, ProblemCode cause) {
     return false;
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.hamstring.contract.offsets.OffsetMetadata;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.recovery.client.CommittedOffset;
@@ -96,7 +96,7 @@ class PartitionStateTest {
 
   @Test
   void aWaitEndsInThePhaseThatItHasInterrupted() {
-    var reason = PartitionWait.of(WaitCause.STATE_CHANGELOG, 0, "unreadable", Instant.EPOCH);
+    var reason = PartitionWait.of(ProblemCode.STATE_CHANGELOG, 0, "unreadable", Instant.EPOCH);
     partition.continueFrom(Position.at(0), OffsetMetadata.NONE, 0);
 
     partition.setStateWait(reason);

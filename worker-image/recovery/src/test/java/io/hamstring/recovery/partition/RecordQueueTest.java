@@ -2,7 +2,7 @@ package io.hamstring.recovery.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.InputRecord;
@@ -54,6 +54,6 @@ class RecordQueueTest {
   private static InputRecord record(Random random) {
     return random.nextBoolean()
         ? new SimulatedRecord(IN, random.nextInt(), new byte[0])
-        : new UnreadableRecords(IN, random.nextInt(), 0, 0, WaitCause.CORRUPT_BATCH, "corrupt");
+        : new UnreadableRecords(IN, random.nextInt(), 0, 0, ProblemCode.CORRUPT_BATCH, "corrupt");
   }
 }

@@ -1,6 +1,6 @@
 package io.hamstring.recovery.simulation;
 
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
@@ -132,7 +132,12 @@ final class SimulatedPartitionLog {
       if (next > offset) {
         records.add(
             new UnreadableRecords(
-                partition, offset, next, offset, WaitCause.CORRUPT_BATCH, "the batch is corrupt"));
+                partition,
+                offset,
+                next,
+                offset,
+                ProblemCode.CORRUPT_BATCH,
+                "the batch is corrupt"));
         offset = next - 1;
       } else if (!isGap(offset)) {
         records.add(entries.get((int) offset));

@@ -3,7 +3,6 @@ package io.hamstring.worker.rollout;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -253,7 +252,7 @@ final class VersionProof {
         .anyMatch(
             partition ->
                 partition.waiting() != null
-                    && partition.waiting().cause() == WaitCause.STATE_RESTORE);
+                    && partition.waiting().cause() == ProblemCode.STATE_RESTORE);
   }
 
   /**
@@ -262,10 +261,10 @@ final class VersionProof {
    */
   private static boolean hasRecords(PartitionReport partition) {
     var cause = partition.waiting() == null ? null : partition.waiting().cause();
-    return cause != WaitCause.STATE_MISMATCH
+    return cause != ProblemCode.STATE_MISMATCH
         && (partition.oldestRecordAt() != null
             || partition.waitsFor(WaitReason.POISON_RECORD)
-            || cause == WaitCause.STATE_CHANGELOG);
+            || cause == ProblemCode.STATE_CHANGELOG);
   }
 
   /** Returns whether records were committed since the last update. */
@@ -382,9 +381,7 @@ final class VersionProof {
     var recovering =
         Stream.ofNullable(report.recovery())
             .filter(
-                recovery ->
-                    hasHadRecords
-                        && ProblemCode.general(recovery.cause()).has(ProblemCode.Trait.FAILS_TRIAL))
+                recovery -> hasHadRecords && recovery.general().has(ProblemCode.Trait.FAILS_TRIAL))
             .map(recovery -> new Failure(describe(recovery), Optional.empty()));
     return Stream.concat(blocked, recovering).findFirst();
   }

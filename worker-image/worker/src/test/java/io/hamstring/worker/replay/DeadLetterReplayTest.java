@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.records.DeadLetterRange;
-import io.hamstring.contract.report.WaitCause;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerProblem.DeadLetter;
 import io.hamstring.contract.settings.WorkerSettings;
@@ -97,7 +97,7 @@ class DeadLetterReplayTest {
 
   @Test
   void aCorruptBatchOfDeadLettersIsNotLeftOut() {
-    var corrupt = new UnreadableRecords(DEAD, 1, 3, 0, WaitCause.CORRUPT_BATCH, "corrupt");
+    var corrupt = new UnreadableRecords(DEAD, 1, 3, 0, ProblemCode.CORRUPT_BATCH, "corrupt");
 
     assertThat(poll(corrupt).records().get(DEAD)).containsExactly(corrupt);
   }

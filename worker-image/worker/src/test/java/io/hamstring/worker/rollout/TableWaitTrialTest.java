@@ -2,8 +2,8 @@ package io.hamstring.worker.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.Counters;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -28,7 +28,7 @@ class TableWaitTrialTest {
     for (int i = 0; i < seconds; i++) {
       committed += commits ? 1 : 0;
       var wait =
-          waits ? PartitionWait.of(WaitCause.TABLE_UNAVAILABLE, -1, "", Instant.EPOCH) : null;
+          waits ? PartitionWait.of(ProblemCode.TABLE_UNAVAILABLE, -1, "", Instant.EPOCH) : null;
       var partition =
           new PartitionReport(
               "in",

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.TrialReport;
-import io.hamstring.contract.report.WaitCause;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -83,7 +83,7 @@ class VersionTrialTest implements VersionTrial.Worker {
 
   @Test
   void restoreThatAdvancesIsNotGivenUp() {
-    var wait = PartitionWait.of(WaitCause.STATE_RESTORE, 5, "a quota", Instant.EPOCH);
+    var wait = PartitionWait.of(ProblemCode.STATE_RESTORE, 5, "a quota", Instant.EPOCH);
     run(120, partition(5, Instant.EPOCH, wait));
     assertThat(failure()).isEmpty();
 
