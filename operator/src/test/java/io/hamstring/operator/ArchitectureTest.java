@@ -38,6 +38,7 @@ class ArchitectureTest {
     OPERATOR + ".autoscaler",
     OPERATOR + ".standby",
     OPERATOR + ".replay",
+    OPERATOR + ".continuity",
     OPERATOR + ".convert"
   };
 
@@ -63,6 +64,7 @@ class ArchitectureTest {
                   "validation",
                   "stage",
                   "replay",
+                  "continuity",
                   "autoscaler",
                   "fencing",
                   "standby",
@@ -92,6 +94,8 @@ class ArchitectureTest {
           .allow("stage.runtime", "stage", "spec", "desired", "telemetry", "resources")
           .allow("replay", "spec", "desired", "telemetry")
           .allow("replay.runtime", "replay", "spec", "telemetry", "kafka", "resources")
+          .allow("continuity", "spec", "telemetry")
+          .allow("continuity.runtime", "continuity", "spec", "telemetry", "kafka")
           .allow("autoscaler", "spec", "telemetry")
           .allow("autoscaler.runtime", "autoscaler", "spec", "resources")
           .allow("symptom", "spec", "telemetry")

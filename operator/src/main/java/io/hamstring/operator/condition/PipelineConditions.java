@@ -150,6 +150,12 @@ public record PipelineConditions(
           1,
           Message.plain(look.reconcileBlocker().message()));
     }
+    if (type == SymptomType.NOT_AUTHORIZED && look.reconcileBlocker().isNotAuthorized()) {
+      return ObservedCondition.alert(
+          ProblemReason.OPERATOR_NOT_AUTHORIZED,
+          1,
+          Message.plain(look.reconcileBlocker().message()));
+    }
     var all =
         observed.values().stream()
             .filter(stage -> stage.containsKey(type))

@@ -151,12 +151,16 @@ record SummaryConditions(
         "not all objects of the current spec are applied yet; the operator will retry");
   }
 
-  /** The condition while the spec waits for the check of its new intermediate topics. */
+  /** The condition while the spec waits for the check of its new groups and topics. */
   private Optional<ObservedCondition> uncheckedTopics(ConditionStatus whileWaiting) {
     var blocker = look.reconcileBlocker();
     return switch (blocker.kind()) {
       case AWAITING_KAFKA ->
-          Optional.of(ObservedCondition.of(whileWaiting, ROLLOUT_IN_PROGRESS, blocker.message()));
+          Optional.of(
+              ObservedCondition.of(
+                  whileWaiting,
+                  blocker.isNotAuthorized() ? SymptomType.NOT_AUTHORIZED.id() : ROLLOUT_IN_PROGRESS,
+                  blocker.message()));
       case TOPIC_CHECK_FAILED -> Optional.of(applyFailed(List.of(blocker.message())));
       default -> Optional.empty();
     };

@@ -1,7 +1,9 @@
 package io.hamstring.operator.replay;
 
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.TopicRetention;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +27,9 @@ public interface StageGroup extends AutoCloseable {
 
   /** Whether the cluster has this topic. */
   boolean hasTopic(String topic);
+
+  /** The retention of the topics that exist, and whose settings the operator is allowed to read. */
+  Map<String, TopicRetention> retentions(Collection<String> topics);
 
   /**
    * For each partition, the first offset with a timestamp at or after {@code time}. Partitions

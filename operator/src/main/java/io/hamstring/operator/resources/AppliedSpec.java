@@ -7,6 +7,8 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.spec.NewGroupEntries;
+import io.hamstring.operator.spec.PipelineAnnotations;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,8 +29,11 @@ import java.util.zip.GZIPOutputStream;
  * @param uid the pipeline's UID, so that a status restored from a backup into another resource is
  *     ignored
  * @param spec JSON, compressed with gzip and encoded with Base64
+ * @param usedConfirmations the entries of {@code hamstring.io/new-group} that confirm no further
+ *     edit. Null in a status of 0.8.0 or earlier, for which {@link #in} supplies all entries.
  */
-public record AppliedSpec(String uid, long generation, String spec) {
+public record AppliedSpec(
+    String uid, long generation, String spec, List<String> usedConfirmations) {
 
   /**
    * The limit for the decompressed spec, which is more than the API server accepts for a whole
@@ -44,8 +49,13 @@ public record AppliedSpec(String uid, long generation, String spec) {
     Objects.requireNonNull(spec, "spec");
   }
 
-  /** The current spec of a pipeline. */
+  /** The current spec of a pipeline, which has used all confirmations. */
   public static AppliedSpec of(HamstringPipeline resource) {
+    return of(resource, confirmationsIn(resource));
+  }
+
+  /** The current spec of a pipeline. */
+  public static AppliedSpec of(HamstringPipeline resource, List<String> usedConfirmations) {
     var bytes = new ByteArrayOutputStream();
     try (var gzip = new GZIPOutputStream(bytes)) {
       gzip.write(Mappers.JSON.writeValueAsBytes(resource.getSpec()));
@@ -55,7 +65,13 @@ public record AppliedSpec(String uid, long generation, String spec) {
     return new AppliedSpec(
         resource.getMetadata().getUid(),
         generationOf(resource),
-        Base64.getEncoder().encodeToString(bytes.toByteArray()));
+        Base64.getEncoder().encodeToString(bytes.toByteArray()),
+        usedConfirmations);
+  }
+
+  private static List<String> confirmationsIn(HamstringPipeline resource) {
+    var annotations = PipelineAnnotations.of(resource.getMetadata().getAnnotations());
+    return NewGroupEntries.of(annotations, List.of()).entries();
   }
 
   /**
@@ -97,7 +113,13 @@ public record AppliedSpec(String uid, long generation, String spec) {
 
   private static Optional<AppliedSpec> stored(HamstringPipeline resource) {
     return appliedIn(resource.getStatus())
-        .filter(applied -> Objects.equals(applied.uid, resource.getMetadata().getUid()));
+        .filter(applied -> Objects.equals(applied.uid, resource.getMetadata().getUid()))
+        .map(
+            applied ->
+                applied.usedConfirmations != null
+                    ? applied
+                    : new AppliedSpec(
+                        applied.uid, applied.generation, applied.spec, confirmationsIn(resource)));
   }
 
   /**

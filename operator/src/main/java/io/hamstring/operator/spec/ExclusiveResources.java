@@ -1,5 +1,6 @@
 package io.hamstring.operator.spec;
 
+import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.settings.WorkerSettings;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The names that only one pipeline may use, as text: Deployments, consumer groups, and topics
- * between its own stages. Several pipelines may read or write the same external topic.
+ * between its own stages, including monitoring topics. Several pipelines may read or write the same
+ * external topic.
  */
 public final class ExclusiveResources {
 
@@ -25,24 +27,22 @@ public final class ExclusiveResources {
 
   public static SortedSet<String> of(Pipeline pipeline) {
     var claims = new TreeSet<String>();
-    var brokers = brokersOf(pipeline.kafka(), pipeline.namespace());
+    var read = inputsOf(pipeline);
     for (var stage : pipeline.stages()) {
       claims.add("Deployment " + pipeline.namespace() + "/" + stage.objectName());
-      for (var name : inKafka(pipeline, stage)) {
-        brokers.forEach(broker -> claims.add(name + AT + broker));
-      }
+      claims.addAll(ofWorker(stage.settings(), read::contains));
     }
     return claims;
   }
 
   /**
-   * The group and the topics of a worker that runs with the settings of an earlier spec.
+   * The group and the topics of a worker, which may run with the settings of an earlier spec.
    *
    * @param isBetweenStages whether a stage of its pipeline reads this topic
    */
   public static Set<String> ofWorker(WorkerSettings worker, Predicate<String> isBetweenStages) {
     var claims = new HashSet<String>();
-    for (var name : inKafka(worker.stage(), isBetweenStages)) {
+    for (var name : inKafka(worker.stage().group(), writtenBy(worker).filter(isBetweenStages))) {
       brokersOf(worker.kafka(), worker.namespace())
           .forEach(broker -> claims.add(name + AT + broker));
     }
@@ -56,20 +56,29 @@ public final class ExclusiveResources {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** The group of a stage and the topics that it writes for other stages, without an address. */
+  /** The group of a stage and its output topics that other stages read, without an address. */
   public static Set<String> inKafka(Pipeline pipeline, PipelineStage stage) {
-    var read = pipeline.stages().stream().flatMap(one -> one.inputTopics().stream()).toList();
-    return inKafka(stage.settings().stage(), read::contains);
+    return inKafka(
+        stage.group(), stage.outputTopics().stream().filter(inputsOf(pipeline)::contains));
   }
 
-  private static Set<String> inKafka(WorkerSettings.Stage stage, Predicate<String> isRead) {
-    return Stream.concat(
-            Stream.of(GROUP + stage.group()),
-            stage.outputs().stream()
-                .map(WorkerSettings.Output::topic)
-                .filter(isRead)
-                .map(ExclusiveResources::ofTopic))
+  private static Set<String> inKafka(String group, Stream<String> topics) {
+    return Stream.concat(Stream.of(GROUP + group), topics.map(ExclusiveResources::ofTopic))
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static Set<String> inputsOf(Pipeline pipeline) {
+    return pipeline.stages().stream()
+        .flatMap(stage -> stage.inputTopics().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** The output topics of a worker and, if it writes monitoring rows, their topics. */
+  public static Stream<String> writtenBy(WorkerSettings worker) {
+    return Stream.concat(
+        worker.stage().outputs().stream().map(WorkerSettings.Output::topic),
+        Stream.ofNullable(worker.monitoringTopicPrefix())
+            .flatMap(prefix -> MonitoringTopics.all().stream().map(prefix::concat)));
   }
 
   /** The name of a topic between stages, without an address. */
@@ -94,6 +103,9 @@ public final class ExclusiveResources {
   }
 
   private static String remedyFor(String name) {
+    if (name.startsWith(TOPIC) && MonitoringTopics.tableOf(name.split(" ")[1]).isPresent()) {
+      return "set spec.kafka.topics.prefix";
+    }
     if (name.startsWith(TOPIC)) {
       return "set spec.kafka.topics.prefix, or rename the stage that reads the topic (or the topic, if the spec names it)";
     }

@@ -41,8 +41,8 @@ public record PipelineAnnotations(Map<String, String> annotations) {
   public static final String REMOVE_MEMBERS = "hamstring.io/remove-members";
 
   /**
-   * {@code <group>[,…]}: a stage may change to this consumer group, although it does not continue
-   * where the former one stopped.
+   * {@code <group>[@<token>][,…]}: the stage with this consumer group starts, although it does not
+   * continue where it left off. Each entry serves one edit; see {@link NewGroupEntries}.
    */
   public static final String NEW_GROUP = "hamstring.io/new-group";
 
@@ -78,9 +78,9 @@ public record PipelineAnnotations(Map<String, String> annotations) {
     return entries(DROP_RECORDS);
   }
 
-  /** Whether the user has confirmed that a stage changes to this group. */
+  /** Whether an entry of {@link #NEW_GROUP} names this group, even one that an edit has used. */
   public boolean confirmsGroup(String group) {
-    return entries(NEW_GROUP).contains(group);
+    return NewGroupEntries.of(this, List.of()).confirms(group);
   }
 
   /** Whether the user has decided that this version needs no trial. */

@@ -84,6 +84,10 @@ public record PipelineStage(
     return with(draining, standby, replicaPolicy, template);
   }
 
+  public PipelineStage with(WorkerSettings other) {
+    return with(other, standby, replicaPolicy, template);
+  }
+
   public PipelineStage withoutStandby() {
     return with(settings.withStandbyStart(false), 0, replicaPolicy, template);
   }

@@ -1,7 +1,9 @@
 package io.hamstring.operator.replay;
 
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.TopicRetention;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ final class InMemoryGroup implements StageGroup {
   final Map<Partition, Offset> offsets = new HashMap<>();
   final Map<String, Log> logs =
       new HashMap<>(Map.of("in", new Log("id", 10, 100), "dead", new Log("dead-id", 0, 8)));
+  List<TopicRetention> retentions = List.of();
   int partitions = 2;
   int commits;
   boolean hasMembers = true;
@@ -38,6 +41,13 @@ final class InMemoryGroup implements StageGroup {
   @Override
   public boolean hasTopic(String topic) {
     return logs.containsKey(topic);
+  }
+
+  @Override
+  public Map<String, TopicRetention> retentions(Collection<String> topics) {
+    return retentions.stream()
+        .filter(retention -> topics.contains(retention.topic()))
+        .collect(Collectors.toMap(TopicRetention::topic, retention -> retention));
   }
 
   @Override

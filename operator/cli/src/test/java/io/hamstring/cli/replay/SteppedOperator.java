@@ -13,8 +13,10 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.TopicRetention;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +102,11 @@ final class SteppedOperator implements PipelineReplays.Environment, StageGroup {
     var logs = new TreeMap<Partition, Log>();
     topics.forEach(topic -> logs.put(new Partition(topic, 0), new Log("id", logStart, 100)));
     return logs;
+  }
+
+  @Override
+  public Map<String, TopicRetention> retentions(Collection<String> topics) {
+    return Map.of();
   }
 
   @Override
