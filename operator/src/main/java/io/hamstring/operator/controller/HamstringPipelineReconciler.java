@@ -2,13 +2,15 @@ package io.hamstring.operator.controller;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.controller.PipelineSupervisor.Decisions;
+import io.hamstring.operator.controller.PipelineSupervisor.Reconciled;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.stage.runtime.PipelineSnapshot;
 import io.hamstring.operator.status.EventRecorder;
 import io.hamstring.operator.status.PipelineState;
-import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.validation.ConflictDetector;
 import io.hamstring.operator.validation.PipelineResolver;
@@ -111,20 +113,41 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
     var supervisor = host.supervisorOf(resource);
     var before = supervisor.state();
     var valid = resolver.validate(resource);
-    var outcome =
-        new Reconciliation(
-                resource, valid, supervisor, resolver, conflicts, events, host::onGone, clock)
-            .run();
-    conflicts.onReconciled(
-        resource, outcome.isApplied() ? Optional.of(outcome.runningPipeline()) : Optional.empty());
-    supervisor.onReconciled(resource, outcome);
+    var result =
+        supervisor.reconcile(
+            resource, (snapshot, decided) -> step(resource, valid, supervisor, snapshot, decided));
+    var outcome = result.outcome();
     if (supervisor.state().isEmpty()) {
       // The pipeline was deleted meanwhile.
       return update;
     }
     outcome.applyResult().reverted().forEach(field -> events.changeReverted(resource, field));
     recordWarnings(resource, outcome.specResolution(), before);
-    return retryDelay(supervisor, valid, outcome).map(update::rescheduleAfter).orElse(update);
+    return retryDelay(supervisor, valid, result).map(update::rescheduleAfter).orElse(update);
+  }
+
+  private Reconciled step(
+      HamstringPipeline resource,
+      SpecResolution valid,
+      PipelineSupervisor supervisor,
+      PipelineSnapshot snapshot,
+      Decisions before) {
+    var result =
+        new Reconciliation(
+                resource,
+                valid,
+                snapshot,
+                before,
+                supervisor,
+                resolver,
+                conflicts,
+                events,
+                host::onGone)
+            .run();
+    var outcome = result.outcome();
+    conflicts.onReconciled(
+        resource, outcome.isApplied() ? Optional.of(outcome.runningPipeline()) : Optional.empty());
+    return result;
   }
 
   /** Records what the user should know although it is no problem of the spec. */
@@ -143,7 +166,8 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
 
   /** When to reconcile again without an event. The longer a write is rejected, the less often. */
   private Optional<Duration> retryDelay(
-      PipelineSupervisor supervisor, SpecResolution valid, ReconcileOutcome outcome) {
+      PipelineSupervisor supervisor, SpecResolution valid, Reconciled result) {
+    var outcome = result.outcome();
     if (!outcome.applyResult().transientFailures().isEmpty()
         || outcome.reconcileBlocker().kind() == ReconcileBlocker.Kind.AWAITING_KAFKA) {
       return Optional.of(FAILURE_RETRY_DELAY);
@@ -153,7 +177,7 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
     }
     if (resolver.lacksSecret(supervisor.key(), valid, outcome.runningPipeline())
         || outcome.secretGracePeriod().isActive()
-        || supervisor.parts().planner().lacksObject()) {
+        || result.decisions().plan().lacksObject()) {
       return Optional.of(SECRET_RETRY_DELAY);
     }
     if (!outcome.applyResult().isSuccess()) {

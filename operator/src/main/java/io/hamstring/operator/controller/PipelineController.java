@@ -26,9 +26,9 @@ import io.hamstring.operator.resources.SecretWatcher;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.runtime.SharedThreads;
+import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.stage.runtime.DrainPlanner;
-import io.hamstring.operator.stage.runtime.LiveStageReader;
+import io.hamstring.operator.stage.runtime.EditChecks;
 import io.hamstring.operator.stage.runtime.PipelineApplier;
 import io.hamstring.operator.stage.runtime.PipelinePlanner;
 import io.hamstring.operator.stage.runtime.RolloutSlots;
@@ -76,13 +76,15 @@ public final class PipelineController
   private final ConflictDetector conflicts;
   private final RolloutSlots rolloutSlots = new RolloutSlots();
   private final SharedThreads topicChecks = new SharedThreads("topic-checks");
+  private final WorkQueue<PipelineSupervisor> steps =
+      new WorkQueue<>("steps", PipelineSupervisor::observe);
   private final KubernetesClient client;
   private final Clock clock;
   private final TelemetryConfig config;
   private final WorkerPodCache pods;
   private final SecretWatcher secrets;
   private final RoleTokenKeyStore roleTokens;
-  private final ReportTokens reportTokens;
+  private final ReportTokens reportTokens = new ReportTokens();
   private final OperatorSettings settings;
   private final PipelineMetrics metrics;
   private final StateEvaluator evaluator;
@@ -115,11 +117,10 @@ public final class PipelineController
             clusterIds,
             pods::namesOfEarlierWorkers);
     roleTokens = new RoleTokenKeyStore(client, settings.namespace());
-    reportTokens = new ReportTokens(pods::rolloutEntriesOf);
     this.settings = settings;
 
     var events = new EventRecorder(client, clock);
-    evaluator = new StateEvaluator(telemetry, pods, config);
+    evaluator = new StateEvaluator(telemetry, config);
     statusUpdater =
         new StatusUpdater(
             client, supervisors.keys()::size, new StatusBuilder(telemetry), events, clock);
@@ -221,31 +222,30 @@ public final class PipelineController
     var environment = new ClusterEnvironment(pods, telemetry, clock);
     var groupChanges = new GroupChanges(environment);
     var pipelineReplays = new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
-    var reader = new LiveStageReader(ownedResources, pods, telemetry, config);
     var parts =
         new PipelineParts(
             groupChanges,
             new IntermediateTopicCheck(
                 environment, topicChecks::executeInOrder, () -> requestReconcile(key)),
-            new DrainPlanner(ownedResources, pods, telemetry, groupChanges::problemsOf),
-            new PipelineScaler(new ScalingPlanner(telemetry, config), pods, clock),
+            new EditChecks(telemetry, groupChanges::problemsOf),
+            new PipelineScaler(new ScalingPlanner(telemetry, config)),
             new PipelinePlanner(
-                reader,
+                telemetry,
+                config,
                 client,
                 secrets,
                 rolloutSlots,
                 pipelineReplays::demandOf,
-                pipelineReplays::hasOpenRequest,
-                clock),
+                pipelineReplays::hasOpenRequest),
             new PipelineApplier(
                 settings.workerImage(),
                 settings.disruptionBudgets(),
                 roleTokens,
                 reportTokens,
-                new ResourceApplier(client, ownedResources, pods::isRunning)),
+                new ResourceApplier(client, pods)),
             pipelineReplays,
             new TakeoverHistory(key, telemetry, pods::podsOf));
-    return new PipelineSupervisor(key, evaluator, parts, this, clock);
+    return new PipelineSupervisor(key, pods, telemetry, evaluator, parts, this, clock);
   }
 
   @Override
@@ -285,6 +285,11 @@ public final class PipelineController
   }
 
   @Override
+  public void requestStep(PipelineSupervisor supervisor) {
+    steps.add(supervisor);
+  }
+
+  @Override
   public void requestReconcile(PipelineKey pipeline) {
     pipelines.reconcile(pipeline);
   }
@@ -305,6 +310,7 @@ public final class PipelineController
   public void close() {
     poller.close();
     polled.close();
+    steps.close();
     fencing.close();
     standby.close();
     replays.close();

@@ -4,7 +4,7 @@ import io.hamstring.operator.autoscaler.runtime.PipelineScaler;
 import io.hamstring.operator.replay.GroupChanges;
 import io.hamstring.operator.replay.PipelineReplays;
 import io.hamstring.operator.replay.runtime.IntermediateTopicCheck;
-import io.hamstring.operator.stage.runtime.DrainPlanner;
+import io.hamstring.operator.stage.runtime.EditChecks;
 import io.hamstring.operator.stage.runtime.PipelineApplier;
 import io.hamstring.operator.stage.runtime.PipelinePlanner;
 import io.hamstring.operator.statuspage.TakeoverHistory;
@@ -15,7 +15,7 @@ import io.hamstring.operator.statuspage.TakeoverHistory;
 record PipelineParts(
     GroupChanges groupChanges,
     IntermediateTopicCheck intermediateTopics,
-    DrainPlanner drain,
+    EditChecks editChecks,
     PipelineScaler scaler,
     PipelinePlanner planner,
     PipelineApplier applier,

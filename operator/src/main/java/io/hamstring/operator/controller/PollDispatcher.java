@@ -49,7 +49,7 @@ public final class PollDispatcher implements PollListener, AutoCloseable {
   @Override
   public void onPolled(Set<PipelineKey> polled) {
     polled.forEach(pipelines::forgetIfGone);
-    polled.forEach(key -> supervisors.find(key).ifPresent(PipelineSupervisor::onPolled));
+    polled.forEach(key -> supervisors.find(key).ifPresent(PipelineSupervisor::requestStep));
     fencing.onPolled(polled);
     standby.onPolled(polled);
   }

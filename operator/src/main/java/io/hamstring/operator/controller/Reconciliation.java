@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.controller.PipelineSupervisor.Decisions;
+import io.hamstring.operator.controller.PipelineSupervisor.Reconciled;
 import io.hamstring.operator.replay.NewIntermediateTopics;
 import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.resources.AppliedSpec;
@@ -12,41 +14,47 @@ import io.hamstring.operator.resources.PipelineGoneException;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import io.hamstring.operator.stage.StageRequest.Source;
+import io.hamstring.operator.stage.runtime.Drain;
+import io.hamstring.operator.stage.runtime.DrainPlanner;
+import io.hamstring.operator.stage.runtime.PipelinePlan;
+import io.hamstring.operator.stage.runtime.PipelineSnapshot;
 import io.hamstring.operator.stage.runtime.PlannedStage;
 import io.hamstring.operator.status.EventRecorder;
-import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.SecretGracePeriod;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.validation.ClaimUndecidedException;
 import io.hamstring.operator.validation.ConflictDetector;
 import io.hamstring.operator.validation.PipelineResolver;
-import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
- * One reconciliation of a pipeline: resolve, plan, apply. Only {@link #apply} writes objects.
+ * One reconciliation of a pipeline: resolve, plan, apply. It decides on one snapshot, and only
+ * {@link #apply} writes objects.
  *
  * @param valid the result of validating the latest spec on its own
+ * @param before the decisions of the previous steps
  * @param onGone is called if the API server no longer has the pipeline
  */
 record Reconciliation(
     HamstringPipeline resource,
     SpecResolution valid,
+    PipelineSnapshot snapshot,
+    Decisions before,
     PipelineSupervisor supervisor,
     PipelineResolver resolver,
     ConflictDetector conflicts,
     EventRecorder events,
-    Consumer<PipelineKey> onGone,
-    Clock clock) {
+    Consumer<PipelineKey> onGone) {
 
   /** For this long, a pending check of intermediate topics postpones all writes. */
   private static final Duration USUAL_CHECK_TIME = Duration.ofSeconds(15);
@@ -65,14 +73,14 @@ record Reconciliation(
    * The outcome of resolving the latest spec, and the pipeline to plan for.
    *
    * @param result a failure if an error stopped the processing of the latest spec
-   * @param pipeline resolved from the latest spec if that can be applied, otherwise from an earlier
-   *     spec; may be null
+   * @param draining the pipeline, resolved from the latest spec if that can be applied, otherwise
+   *     from an earlier spec; may be null
    */
   private record Target(
       SpecResolution latest,
       ReconcileBlocker blocker,
       ApplyResult result,
-      Pipeline pipeline,
+      DrainPlanner.Result draining,
       Source source,
       Writes writes) {}
 
@@ -90,32 +98,48 @@ record Reconciliation(
 
   private record Plan(List<HasMetadata> desired, List<PlannedStage> stages) {}
 
-  ReconcileOutcome run() {
+  Reconciled run() {
     return planAndApply(guarded(this::resolve, this::earlierAfter));
   }
 
-  private ReconcileOutcome planAndApply(Target target) {
-    if (target.pipeline() == null) {
-      return outcomeOf(target, target.result());
+  private Reconciled planAndApply(Target target) {
+    if (target.draining() == null) {
+      return resultOf(target, before.plan(), target.result());
     }
     return guarded(
-        () -> outcomeOf(target, apply(target, plan(target))),
+        () -> {
+          var plan = plan(target);
+          return resultOf(target, new PipelinePlan(plan.stages()), apply(target, plan));
+        },
         failure ->
             switch (target.writes()) {
               // The latest spec failed. Plan the earlier spec instead, because its stages are still
               // running and the status is built from their plans.
               case ALL_OBJECTS -> planAndApply(earlierAfter(failure));
-              case PLANS_ONLY -> outcomeOf(target, failure);
-              case NOTHING -> outcomeOf(target, target.result());
+              case PLANS_ONLY -> resultOf(target, before.plan(), failure);
+              case NOTHING -> resultOf(target, before.plan(), target.result());
             });
   }
 
   private Target resolve() {
-    var latest = supervisor.parts().drain().complete(resource, resolver.complete(resource, valid));
-    if (isPaused() || latest.pipeline().isEmpty()) {
+    var resolved = resolver.complete(resource, valid);
+    if (resolved.pipeline().isEmpty()) {
+      return earlier(resolved, ReconcileBlocker.NONE, ApplyResult.SUCCESS);
+    }
+    var wanted = resolved.pipeline().get();
+    var problems = supervisor.parts().editChecks().problemsOf(snapshot, wanted, annotations());
+    if (!problems.isEmpty()) {
+      var refused = SpecResolution.invalid(problemsOf(problems), resolved.specWarnings());
+      return earlier(refused, ReconcileBlocker.NONE, ApplyResult.SUCCESS);
+    }
+    var draining = withDraining(wanted);
+    var pipeline = draining.pipeline();
+    var warnings = new ArrayList<>(resolved.specWarnings());
+    warnings.addAll(problemsOf(draining.warnings()));
+    var latest = SpecResolution.of(pipeline, warnings);
+    if (annotations().isPaused()) {
       return earlier(latest, ReconcileBlocker.NONE, ApplyResult.SUCCESS);
     }
-    var pipeline = latest.pipeline().get();
     var isEdit =
         supervisor.appliedSpec(resource).filter(applied -> applied.isCurrentIn(resource)).isEmpty();
     var blocker =
@@ -130,9 +154,17 @@ record Reconciliation(
         latest,
         ReconcileBlocker.NONE,
         ApplyResult.SUCCESS,
-        pipeline,
+        draining,
         isEdit ? Source.EDIT : Source.SAME_SPEC,
         Writes.ALL_OBJECTS);
+  }
+
+  private static List<SpecProblem> problemsOf(List<String> texts) {
+    return texts.stream().map(SpecProblem::ofPipeline).toList();
+  }
+
+  private DrainPlanner.Result withDraining(Pipeline pipeline) {
+    return DrainPlanner.plan(pipeline, annotations(), snapshot.objects(), before.drain());
   }
 
   /**
@@ -141,10 +173,9 @@ record Reconciliation(
    * @throws ClaimUndecidedException while the check has just begun
    */
   private Optional<ReconcileBlocker> foreignRecords(Pipeline pipeline) {
-    // The drain planner is already set up for the latest spec, so the earlier one must bypass it.
-    var running = monitoredPipeline().or(() -> restoredPipeline(UnaryOperator.identity()));
-    var annotations = PipelineAnnotations.of(resource.getMetadata().getAnnotations());
-    var topics = NewIntermediateTopics.of(pipeline, running, annotations);
+    var running =
+        supervisor.running().or(() -> earlierPipeline().map(DrainPlanner.Result::pipeline));
+    var topics = NewIntermediateTopics.of(pipeline, running, annotations());
     var check = supervisor.parts().intermediateTopics();
     var answer = check.ask(pipeline, topics);
     if (answer.failure() != null) {
@@ -169,7 +200,7 @@ record Reconciliation(
 
   private Target earlier(SpecResolution latest, ReconcileBlocker blocker, ApplyResult result) {
     var running = earlierPipeline().orElse(null);
-    if (isPaused()) {
+    if (annotations().isPaused()) {
       return new Target(latest, PAUSED, result, running, Source.PAUSED, Writes.NOTHING);
     }
     var mayWrite = result.isSuccess() && supervisor.appliedSpec(resource).isPresent();
@@ -182,42 +213,48 @@ record Reconciliation(
         mayWrite ? Writes.PLANS_ONLY : Writes.NOTHING);
   }
 
-  private boolean isPaused() {
-    return PipelineAnnotations.of(resource.getMetadata().getAnnotations()).isPaused();
+  private PipelineAnnotations annotations() {
+    return PipelineAnnotations.of(resource.getMetadata().getAnnotations());
   }
 
   /**
    * The pipeline of the last applied spec. It is resolved again because its Secrets may have
    * changed.
    */
-  private Optional<Pipeline> earlierPipeline() {
-    return restoredPipeline(pipeline -> supervisor.parts().drain().restore(resource, pipeline))
-        .or(this::monitoredPipeline);
-  }
-
-  private Optional<Pipeline> monitoredPipeline() {
-    return supervisor.state().flatMap(PipelineState::pipeline);
-  }
-
-  private Optional<Pipeline> restoredPipeline(UnaryOperator<Pipeline> withDraining) {
-    var applied = supervisor.appliedSpec(resource);
+  private Optional<DrainPlanner.Result> earlierPipeline() {
     return ErrorBoundary.call(
-        supervisor.key(),
-        () ->
-            applied.isPresent()
-                ? resolver.restore(resource, applied.get(), withDraining)
-                : resolver.restoreFromStatus(resource, withDraining),
-        bug -> Optional.empty());
+            supervisor.key(), this::restoredPipeline, _ -> Optional.<DrainPlanner.Result>empty())
+        .or(() -> supervisor.running().map(this::withSameDrain));
+  }
+
+  private Optional<DrainPlanner.Result> restoredPipeline() {
+    var applied = supervisor.appliedSpec(resource);
+    return applied.isPresent()
+        ? resolver.restore(resource, applied.get()).map(this::withDraining)
+        : resolver
+            .restoreFromStatus(resource, latest -> withDraining(latest).pipeline())
+            .map(this::withSameDrain);
+  }
+
+  /** For a pipeline that contains its removed stages and former topics already. */
+  private DrainPlanner.Result withSameDrain(Pipeline pipeline) {
+    return new DrainPlanner.Result(
+        pipeline, before.drain(), withDraining(pipeline).usedDrops(), List.of());
   }
 
   private Plan plan(Target target) {
     var parts = supervisor.parts();
-    var scaled = supervisor.withScaling(resource, target.pipeline());
+    var pipeline = target.draining().pipeline();
+    var scaled = supervisor.scalingOf(resource, pipeline, snapshot).applyTo(pipeline);
     List<HasMetadata> desired =
         target.writes() == Writes.NOTHING
             ? List.of()
-            : parts.applier().desired(scaled, parts.drain());
-    return new Plan(desired, parts.planner().plan(resource, scaled, desired, target.source()));
+            : parts.applier().desired(scaled, target.draining());
+    return new Plan(
+        desired,
+        parts
+            .planner()
+            .plan(snapshot, scaled, annotations(), desired, target.source(), before.plan()));
   }
 
   private ApplyResult apply(Target target, Plan plan) {
@@ -226,8 +263,10 @@ record Reconciliation(
       plan.stages().forEach(this::reportMissingOutput);
     }
     return switch (target.writes()) {
-      case ALL_OBJECTS -> applier.apply(resource, plan.desired(), plan.stages());
-      case PLANS_ONLY -> applier.applyPlansOnly(resource, plan.desired(), plan.stages());
+      case ALL_OBJECTS ->
+          applier.apply(resource, snapshot.objects(), plan.desired(), plan.stages());
+      case PLANS_ONLY ->
+          applier.applyPlansOnly(resource, snapshot.objects(), plan.desired(), plan.stages());
       case NOTHING -> target.result();
     };
   }
@@ -248,9 +287,9 @@ record Reconciliation(
    * Builds the outcome, which includes the spec that is running now. An edited spec does not count
    * as running if applying it failed before any Deployment was changed.
    */
-  private ReconcileOutcome outcomeOf(Target target, ApplyResult result) {
+  private Reconciled resultOf(Target target, PipelinePlan plan, ApplyResult result) {
     var applied = supervisor.appliedSpec(resource).orElse(null);
-    var running = target.pipeline();
+    var running = Optional.ofNullable(target.draining());
     if (target.writes() == Writes.ALL_OBJECTS) {
       if (result.isSuccess()
           || result.hasChangedWorkers()
@@ -260,25 +299,28 @@ record Reconciliation(
         resolver.onApplied(supervisor.key());
         supervisor.parts().intermediateTopics().forget();
       } else {
-        running = earlierPipeline().orElse(null);
+        running = earlierPipeline();
       }
     }
     var failingSince =
-        supervisor.state().map(state -> state.outcome().failuresSince()).orElseGet(clock::instant);
+        supervisor.state().map(state -> state.outcome().failuresSince()).orElse(snapshot.now());
     var gracePeriod =
         supervisor
             .state()
             .map(state -> state.outcome().secretGracePeriod())
             .orElse(SecretGracePeriod.NONE);
-    return new ReconcileOutcome(
-        resource,
-        target.latest(),
-        running,
-        applied,
-        result,
-        result.isSuccess() ? null : failingSince,
-        target.blocker(),
-        gracePeriod.next(resource, target.latest(), clock.instant()));
+    var outcome =
+        new ReconcileOutcome(
+            resource,
+            target.latest(),
+            running.map(DrainPlanner.Result::pipeline).orElse(null),
+            applied,
+            result,
+            result.isSuccess() ? null : failingSince,
+            target.blocker(),
+            gracePeriod.next(resource, target.latest(), snapshot.now()));
+    var drain = running.map(DrainPlanner.Result::drain).orElse(Drain.NONE);
+    return new Reconciled(outcome, new Decisions(plan, drain));
   }
 
   /**

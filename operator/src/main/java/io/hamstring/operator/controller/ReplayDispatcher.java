@@ -8,6 +8,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.status.EventRecorder;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.StatusUpdater;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,19 +70,27 @@ public final class ReplayDispatcher implements AutoCloseable {
         .ifPresent(state -> restoreOffsets(state.outcome()));
     supervisor
         .state()
-        .map(PipelineState::outcome)
-        .filter(PipelineState.ReconcileOutcome::isApplied)
+        .filter(state -> state.outcome().isApplied())
         .ifPresent(
-            outcome -> {
+            state -> {
+              var outcome = state.outcome();
               var changed =
                   supervisor
                       .parts()
                       .replays()
                       .advance(
-                          outcome.runningPipeline(), environment, supervisor::unfinishedRollout);
+                          outcome.runningPipeline(),
+                          environment,
+                          stage -> unfinishedRollout(state, stage));
               statusUpdater.update(supervisor);
               changed.forEach(replay -> events.replayChanged(outcome.resource(), replay));
             });
+  }
+
+  /** Why a replay must wait for the rollout of a stage; empty if the replay can proceed. */
+  private static Optional<String> unfinishedRollout(PipelineState state, String stage) {
+    var plan = state.plans().get(stage);
+    return plan == null ? Optional.of("the stage is not applied yet") : plan.unfinishedRollout();
   }
 
   @Override

@@ -83,6 +83,6 @@ public final class Supervisors {
   /** Called when the status of an owned object changes, such as a Deployment's replica counts. */
   public void onWorkersChanged(ResourceID pipeline) {
     find(new PipelineKey(pipeline.getNamespace().orElseThrow(), pipeline.getName()))
-        .ifPresent(PipelineSupervisor::onWorkersChanged);
+        .ifPresent(PipelineSupervisor::requestStep);
   }
 }

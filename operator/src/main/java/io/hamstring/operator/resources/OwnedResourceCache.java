@@ -1,55 +1,55 @@
 package io.hamstring.operator.resources;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.contract.names.WorkerPodConstants;
-import io.hamstring.contract.settings.InvalidSettingsException;
-import io.hamstring.contract.settings.WorkerConfigFormat;
-import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.operator.spec.Mappers;
+import io.hamstring.contract.names.KubernetesNames;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.telemetry.PipelineKey;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * The resources that the operator created for pipelines, from one informer per kind. A change by
- * somebody else triggers a reconciliation. The operator's own writes and changes of a status do
- * not.
+ * somebody else triggers a reconciliation. The informers' first lists, the operator's own writes
+ * and changes of a status do not.
  */
 public final class OwnedResourceCache {
 
   /** Changed by the Deployment controller with each rollout. */
   private static final String REVISION = "deployment.kubernetes.io/revision";
 
-  private static final String BY_OWNER = "owner";
+  private static final String BY_PIPELINE = "pipeline";
 
   private final Map<Class<? extends HasMetadata>, InformerEventSource<?, HamstringPipeline>>
       informers = new LinkedHashMap<>();
   private final List<Consumer<ResourceID>> statusListeners = new CopyOnWriteArrayList<>();
+
+  /** The UIDs of the objects in the informers' first lists whose events have yet to arrive. */
+  private final Set<String> firstListed = ConcurrentHashMap.newKeySet();
 
   /** Creates the informers. The framework asks once, before its threads start. */
   public List<EventSource<?, HamstringPipeline>> eventSources(
@@ -74,6 +74,7 @@ public final class OwnedResourceCache {
                     itemStore(
                         context.getControllerConfiguration().getEffectiveNamespaces(),
                         context.getClient()))
+                .withOnAddFilter(added -> !firstListed.remove(added.getMetadata().getUid()))
                 .withOnUpdateFilter((newer, older) -> !isOnlyStatusChanged(newer, older))
                 .build(),
             context) {
@@ -85,11 +86,30 @@ public final class OwnedResourceCache {
             }
           }
         });
-    informer(kind).addIndexer(BY_OWNER, OwnedResourceCache::ownerUidsOf);
+    informer(kind)
+        .addIndexer(
+            BY_PIPELINE,
+            child -> {
+              // Unlike an event, an indexer runs before the informer's start has ended.
+              if (!informer(kind).isRunning()) {
+                firstListed.add(child.getMetadata().getUid());
+              }
+              return pipelineKeysOf(child);
+            });
   }
 
-  private static List<String> ownerUidsOf(HasMetadata child) {
-    return child.getMetadata().getOwnerReferences().stream().map(OwnerReference::getUid).toList();
+  /** The UIDs of an object's owners, and the pipeline in its labels, which can adopt it. */
+  private static List<String> pipelineKeysOf(HasMetadata child) {
+    var metadata = child.getMetadata();
+    var label = metadata.getLabels().get(ReservedPodNames.INSTANCE);
+    return Stream.concat(
+            metadata.getOwnerReferences().stream().map(OwnerReference::getUid),
+            Stream.of(indexKey(metadata.getNamespace(), label)))
+        .toList();
+  }
+
+  static String indexKey(String namespace, String pipelineLabel) {
+    return namespace + "/" + pipelineLabel;
   }
 
   /**
@@ -137,53 +157,37 @@ public final class OwnedResourceCache {
         .build();
   }
 
-  public <R extends HasMetadata> Optional<R> find(Class<R> kind, String namespace, String name) {
+  <R extends HasMetadata> Optional<R> find(Class<R> kind, String namespace, String name) {
     return informer(kind).get(new ResourceID(name, namespace)).map(kind::cast);
   }
 
-  /** The text of the configuration that the worker of a pod reads. */
-  public Optional<String> configOf(String namespace, PodSpec pod) {
-    return ReservedPodNames.configOf(pod)
-        .flatMap(name -> find(ConfigMap.class, namespace, name))
-        .map(ConfigMap::getData)
-        .map(data -> data.get(WorkerPodConstants.CONFIG_FILE));
-  }
-
-  /** The settings of such a pod's worker; empty if its configuration is gone or unreadable. */
-  public Optional<WorkerSettings> settingsOf(String namespace, PodSpec pod) {
-    var text = configOf(namespace, pod);
-    try {
-      return text.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              WorkerConfigFormat.parse(Mappers.YAML.readValue(text.get(), Map.class), Map.of()));
-    } catch (JsonProcessingException | InvalidSettingsException notOurs) {
-      return Optional.empty();
-    }
-  }
-
-  /** The Deployments of a pipeline, including those of removed stages. */
-  public List<Deployment> deploymentsOf(HamstringPipeline owner) {
-    return ownedBy(owner, informer(Deployment.class)).toList();
-  }
-
-  List<HasMetadata> ownedBy(HamstringPipeline owner) {
+  /** The objects that a pipeline owns, and those with its label. */
+  List<HasMetadata> objectsOf(PipelineKey pipeline, String uid) {
+    var owner = new HamstringPipeline();
+    owner.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace(pipeline.namespace())
+            .withName(pipeline.name())
+            .withUid(uid)
+            .build());
     return informers.values().stream()
-        .<HasMetadata>flatMap(informer -> ownedBy(owner, informer))
+        .<HasMetadata>flatMap(informer -> objectsOf(owner, informer))
         .toList();
   }
 
-  private static <R extends HasMetadata> Stream<R> ownedBy(
+  private static <R extends HasMetadata> Stream<R> objectsOf(
       HamstringPipeline owner, InformerEventSource<R, HamstringPipeline> informer) {
-    var uid = owner.getMetadata().getUid();
+    var metadata = owner.getMetadata();
+    var label = indexKey(metadata.getNamespace(), KubernetesNames.ofPipeline(metadata.getName()));
     // The framework's index has the operator's latest writes, but follows a late list only slowly.
-    return Stream.concat(
-            informer.getSecondaryResources(owner).stream(),
-            informer.byIndex(BY_OWNER, uid).stream())
-        .map(ResourceID::fromResource)
+    return Stream.of(
+            informer.getSecondaryResources(owner),
+            informer.byIndex(BY_PIPELINE, metadata.getUid()),
+            informer.byIndex(BY_PIPELINE, label))
+        .flatMap(Collection::stream)
+        .map(child -> new ResourceID(child.getMetadata().getName(), metadata.getNamespace()))
         .distinct()
-        .flatMap(id -> informer.get(id).stream())
-        .filter(child -> child.hasOwnerReferenceFor(uid));
+        .flatMap(id -> informer.get(id).stream());
   }
 
   /** Adds the operator's own write to the cache before the watch event arrives. */

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The tokens with which the operator reads the free texts of worker reports. Each stage keeps its
@@ -18,13 +17,10 @@ public final class ReportTokens {
 
   private static final int KEY_BYTES = 32;
 
-  private final Function<StageKey, Map<String, String>> rolloutEntries;
-
   /** New tokens are derived from a key, so that they are stable while the cache lags behind. */
   private final HashFunction derivation;
 
-  public ReportTokens(Function<StageKey, Map<String, String>> rolloutEntries) {
-    this.rolloutEntries = rolloutEntries;
+  public ReportTokens() {
     var key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
     derivation = Hashing.hmacSha256(key);
@@ -36,9 +32,9 @@ public final class ReportTokens {
         .filter(token -> token.matches("[0-9a-f]{64}"));
   }
 
-  /** The token to store for a stage: its current one, or a new one. */
-  public String of(StageKey stage, String pipelineUid) {
-    return in(rolloutEntries.apply(stage))
+  /** The token to store for a stage: the one in its rollout ConfigMap, or a new one. */
+  public String of(StageKey stage, String pipelineUid, Map<String, String> rolloutEntries) {
+    return in(rolloutEntries)
         .orElseGet(
             () ->
                 derivation

@@ -1,6 +1,8 @@
 package io.hamstring.operator.resources;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -18,10 +20,8 @@ import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +41,9 @@ import org.slf4j.LoggerFactory;
  * <p>It changes an object only if the pipeline owns it, or if it has the operator's label and no
  * owner. The annotation {@code hamstring.io/applied} is a hash of what was applied: comparing
  * fields misses those that are no longer wanted, and {@code managedFields} is too large to cache.
- * The cache may be stale, so it asks whether the pipeline still exists before its first write.
+ * It compares with the step's snapshot. A later change by somebody else triggers another
+ * reconciliation, which reverts and reports it. The snapshot may be stale, so it asks whether the
+ * pipeline still exists before its first write.
  */
 public final class ResourceApplier {
 
@@ -54,20 +57,14 @@ public final class ResourceApplier {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceApplier.class);
 
   private final KubernetesClient client;
-  private final OwnedResourceCache ownedResourceCache;
-  private final BooleanSupplier hasCaches;
+  private final ObjectCache cache;
   private final KubernetesSerialization serialization;
   private final Set<String> createdSecrets = ConcurrentHashMap.newKeySet();
   private final AppliedVersions appliedVersions = new AppliedVersions();
 
-  /**
-   * @param hasCaches whether the caches from which the desired resources were planned still work
-   */
-  public ResourceApplier(
-      KubernetesClient client, OwnedResourceCache ownedResourceCache, BooleanSupplier hasCaches) {
-    this.hasCaches = hasCaches;
+  public ResourceApplier(KubernetesClient client, ObjectCache cache) {
     this.client = client;
-    this.ownedResourceCache = ownedResourceCache;
+    this.cache = cache;
     this.serialization = client.getKubernetesSerialization();
   }
 
@@ -83,13 +80,15 @@ public final class ResourceApplier {
    */
   public ApplyResult apply(
       HamstringPipeline owner,
+      PipelineObjects snapshot,
       List<HasMetadata> desired,
       List<DeploymentDecision> decisions,
       Set<String> withDefaultAccount,
       Predicate<HasMetadata> kept) {
-    var applyRun = write(owner, desired, decisions, withDefaultAccount);
+    var applyRun = write(owner, snapshot, desired, decisions, withDefaultAccount);
     prune(
         owner,
+        snapshot,
         desired.stream().map(ResourceApplier::idOf).collect(Collectors.toSet()),
         kept,
         applyRun);
@@ -99,18 +98,20 @@ public final class ResourceApplier {
   /** Like {@link #apply}, but all other resources stay. */
   public ApplyResult applyWithoutDeleting(
       HamstringPipeline owner,
+      PipelineObjects snapshot,
       List<HasMetadata> desired,
       List<DeploymentDecision> decisions,
       Set<String> withDefaultAccount) {
-    return write(owner, desired, decisions, withDefaultAccount).result();
+    return write(owner, snapshot, desired, decisions, withDefaultAccount).result();
   }
 
   private ApplyRun write(
       HamstringPipeline owner,
+      PipelineObjects snapshot,
       List<HasMetadata> desired,
       List<DeploymentDecision> decisions,
       Set<String> withDefaultAccount) {
-    var applyRun = new ApplyRun(() -> isAlive(client, owner), hasCaches);
+    var applyRun = new ApplyRun(() -> isAlive(client, owner), cache::isRunning);
     for (var object : desired) {
       if (object instanceof Secret secret) {
         applyRun.attempt("create", secret, () -> createOnce(secret, applyRun));
@@ -121,30 +122,28 @@ public final class ResourceApplier {
             () -> {
               if (object instanceof Deployment deployment
                   && withDefaultAccount.contains(deployment.getMetadata().getName())) {
-                requireOwnAccount(deployment);
+                requireOwnAccount(deployment, snapshot, applyRun);
               }
-              writeIfDifferent(object, applyRun);
+              writeIfDifferent(object, snapshot, applyRun);
             });
       }
     }
-    var metadata = owner.getMetadata();
     for (var decision : decisions) {
-      ownedResourceCache
-          .find(Deployment.class, metadata.getNamespace(), decision.name())
-          .map(cached -> applyRun.appliedDeployments.getOrDefault(decision.name(), cached))
-          .filter(live -> live.hasOwnerReferenceFor(metadata.getUid()))
+      applyRun
+          .latest(Deployment.class, decision.name(), snapshot)
+          .filter(live -> live.hasOwnerReferenceFor(owner.getMetadata().getUid()))
           .ifPresent(live -> carryOut(decision, live, applyRun));
     }
     return applyRun;
   }
 
   /** A foreign account may have rights that the pipeline must not get. */
-  private void requireOwnAccount(Deployment desired) {
+  private void requireOwnAccount(Deployment desired, PipelineObjects snapshot, ApplyRun applyRun) {
     var namespace = desired.getMetadata().getNamespace();
     var name = desired.getSpec().getTemplate().getSpec().getServiceAccountName();
     var foreign =
-        ownedResourceCache
-            .find(ServiceAccount.class, namespace, name)
+        applyRun
+            .latest(ServiceAccount.class, name, snapshot)
             .or(
                 () ->
                     Optional.ofNullable(
@@ -187,10 +186,17 @@ public final class ResourceApplier {
 
   private void patch(Deployment live, String patch, ApplyRun applyRun) {
     applyRun.requireOwner();
-    var written = client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-    log("patched", written);
-    ownedResourceCache.recordWrite(Deployment.class, written, Optional.of(live));
-    applyRun.onApplied(written);
+    try {
+      var written = client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+      log("patched", written);
+      cache.recordWrite(written, Optional.of(live));
+      applyRun.onApplied(written);
+    } catch (KubernetesClientException failed) {
+      // The event of a deletion triggers the next reconciliation.
+      if (failed.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw failed;
+      }
+    }
   }
 
   /**
@@ -215,10 +221,14 @@ public final class ResourceApplier {
    * its old ConfigMap and ServiceAccount, so these stay until everything is applied.
    */
   private void prune(
-      HamstringPipeline owner, Set<String> wanted, Predicate<HasMetadata> kept, ApplyRun applyRun) {
+      HamstringPipeline owner,
+      PipelineObjects snapshot,
+      Set<String> wanted,
+      Predicate<HasMetadata> kept,
+      ApplyRun applyRun) {
     var isApplied = applyRun.result().isSuccess();
     var stays = kept.or(child -> wanted.contains(idOf(child)));
-    var leftOver = ownedResourceCache.ownedBy(owner).stream().filter(stays.negate()).toList();
+    var leftOver = snapshot.owned().filter(stays.negate()).toList();
     var configMaps =
         leftOver.stream()
             .filter(ConfigMap.class::isInstance)
@@ -228,9 +238,7 @@ public final class ResourceApplier {
         isApplied && !configMaps.isEmpty()
             ? new ConfigMapUsers(client)
                 .namesInUse(
-                    owner,
-                    ownedResourceCache.deploymentsOf(owner).stream().filter(stays).toList(),
-                    configMaps)
+                    owner, applyRun.deploymentsAfter(snapshot).filter(stays).toList(), configMaps)
             : Optional.<Set<String>>empty();
     for (var child : leftOver) {
       var mayBeInUse =
@@ -276,10 +284,10 @@ public final class ResourceApplier {
   }
 
   @SuppressWarnings("unchecked")
-  private <R extends HasMetadata> void writeIfDifferent(R desired, ApplyRun applyRun) {
+  private <R extends HasMetadata> void writeIfDifferent(
+      R desired, PipelineObjects snapshot, ApplyRun applyRun) {
     var kind = (Class<R>) desired.getClass();
-    var metadata = desired.getMetadata();
-    var seen = ownedResourceCache.find(kind, metadata.getNamespace(), metadata.getName());
+    var seen = snapshot.find(kind, desired.getMetadata().getName());
     // The informers only see resources with the operator's label.
     var actual = seen.or(() -> Optional.ofNullable(client.resource(desired).get()));
     var foreign = actual.flatMap(live -> whyForeign(live, desired));
@@ -308,7 +316,7 @@ public final class ResourceApplier {
     var written =
         client.resource(marked).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
     log(actual.isEmpty() ? "created" : "applied", marked);
-    ownedResourceCache.recordWrite(kind, written, seen);
+    cache.recordWrite(written, seen);
     actual
         .flatMap(live -> appliedVersions.revertedChange(live, written))
         .ifPresent(applyRun.reverted::add);
@@ -398,11 +406,8 @@ public final class ResourceApplier {
     private final Set<String> failedObjects = new HashSet<>();
     private final Set<String> refusedObjects = new HashSet<>();
 
-    /**
-     * The Deployments as this run left them, by name. The cache may already have a later edit,
-     * which is for the next reconciliation to revert and report.
-     */
-    private final Map<String, Deployment> appliedDeployments = new HashMap<>();
+    /** The objects that this run has compared or written, as it left them, by kind and name. */
+    private final Table<Class<?>, String, HasMetadata> applied = HashBasedTable.create();
 
     /**
      * @param isOwnerAlive asks the API server, before the first write, whether the pipeline still
@@ -454,9 +459,20 @@ public final class ResourceApplier {
     }
 
     void onApplied(HasMetadata object) {
-      if (object instanceof Deployment deployment) {
-        appliedDeployments.put(deployment.getMetadata().getName(), deployment);
-      }
+      applied.put(object.getClass(), object.getMetadata().getName(), object);
+    }
+
+    <R extends HasMetadata> Optional<R> latest(Class<R> kind, String name, PipelineObjects before) {
+      return Optional.ofNullable(kind.cast(applied.get(kind, name)))
+          .or(() -> before.find(kind, name));
+    }
+
+    Stream<Deployment> deploymentsAfter(PipelineObjects before) {
+      var written = applied.row(Deployment.class);
+      return Stream.concat(
+          written.values().stream().map(Deployment.class::cast),
+          before.deployments().stream()
+              .filter(old -> !written.containsKey(old.getMetadata().getName())));
     }
 
     void onChanged(HasMetadata object) {

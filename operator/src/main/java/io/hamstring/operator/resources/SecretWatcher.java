@@ -40,9 +40,9 @@ public final class SecretWatcher {
   private final KubernetesClient client;
   private final Consumer<PipelineKey> onChanged;
   private final Index<SecretName, User> users = new Index<>();
-  private final ConcurrentMap<SecretName, SharedIndexInformer<?>> informers =
+  private final ConcurrentMap<SecretName, SharedIndexInformer<? extends HasMetadata>> informers =
       new ConcurrentHashMap<>();
-  private final ConcurrentMap<SecretName, SecretContent> contents = new ConcurrentHashMap<>();
+  private final ConcurrentMap<SecretName, Read> contents = new ConcurrentHashMap<>();
 
   public SecretWatcher(KubernetesClient client, Consumer<PipelineKey> onChanged) {
     this.client = client;
@@ -58,6 +58,9 @@ public final class SecretWatcher {
   }
 
   private record User(PipelineKey pipeline, SpecVersion version) {}
+
+  /** The content of a Secret at a resource version, which is empty if it does not exist. */
+  private record Read(String version, SecretContent content) {}
 
   record SecretName(String namespace, SecretKeyReference.Source source) {}
 
@@ -105,13 +108,15 @@ public final class SecretWatcher {
   private SecretContent contentOf(SecretName name) {
     try {
       var informer = informers.computeIfAbsent(name, this::watch);
-      return contents.computeIfAbsent(
-          name,
-          same ->
-              informer.getStore().list().stream()
-                  .findFirst()
-                  .map(found -> SecretContent.of(dataOf(found)))
-                  .orElse(SecretContent.ABSENT));
+      return contents
+          .computeIfAbsent(
+              name,
+              same ->
+                  informer.getStore().list().stream()
+                      .findFirst()
+                      .map(found -> new Read(versionOf(found), SecretContent.of(dataOf(found))))
+                      .orElse(new Read("", SecretContent.ABSENT)))
+          .content();
     } catch (KubernetesClientException failure) {
       if (failure.getCode() != HttpURLConnection.HTTP_FORBIDDEN
           && failure.getCode() != HttpURLConnection.HTTP_UNAUTHORIZED) {
@@ -136,7 +141,7 @@ public final class SecretWatcher {
         .collect(Collectors.toMap(Map.Entry::getKey, entry -> decoder.apply(entry.getValue())));
   }
 
-  private SharedIndexInformer<?> watch(SecretName name) {
+  private SharedIndexInformer<? extends HasMetadata> watch(SecretName name) {
     var source = name.source().name();
     return name.source().kind() == SecretKeyReference.Kind.SECRET
         ? watch(name, client.secrets().inNamespace(name.namespace()).withName(source))
@@ -155,25 +160,34 @@ public final class SecretWatcher {
             new ResourceEventHandler<>() {
               @Override
               public void onAdd(R added) {
-                changed(name);
+                changed(name, versionOf(added));
               }
 
               @Override
               public void onUpdate(R before, R updated) {
-                changed(name);
+                changed(name, versionOf(updated));
               }
 
               @Override
               public void onDelete(R deleted, boolean isFinalStateUnknown) {
-                changed(name);
+                changed(name, "");
               }
             })
         .run();
   }
 
-  /** Without a content that was read before, a reconciliation is already on its way. */
-  private void changed(SecretName name) {
-    if (contents.remove(name) != null) {
+  private static String versionOf(HasMetadata object) {
+    return object.getMetadata().getResourceVersion();
+  }
+
+  /**
+   * Without a content that was read before, a reconciliation is already on its way. The event of
+   * the informer's first list can arrive after that content was read, and is no change.
+   */
+  private void changed(SecretName name, String version) {
+    // Unlike get, this waits for a read that is in progress.
+    var read = contents.compute(name, (_, known) -> known);
+    if (read != null && !read.version().equals(version) && contents.remove(name, read)) {
       users.valuesOf(name).forEach(user -> onChanged.accept(user.pipeline()));
     }
   }

@@ -33,16 +33,16 @@ public final class StageDeployment {
 
   private final Deployment deployment;
   private final List<Pod> pods;
-  private final OwnedResourceCache cache;
+  private final PipelineObjects objects;
 
-  StageDeployment(Deployment deployment, List<Pod> pods, OwnedResourceCache cache) {
+  StageDeployment(Deployment deployment, List<Pod> pods, PipelineObjects objects) {
     this.deployment = deployment;
     this.pods =
         pods.stream()
             .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
             .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
             .toList();
-    this.cache = cache;
+    this.objects = objects;
   }
 
   /** The cached Deployment, which must not be modified. */
@@ -73,7 +73,7 @@ public final class StageDeployment {
     var versions = new HashSet<>(Set.of(version()));
     return pods.stream()
         .filter(pod -> versions.add(ReservedPodNames.templateOf(pod.getMetadata())))
-        .flatMap(pod -> cache.settingsOf(pod.getMetadata().getNamespace(), pod.getSpec()).stream());
+        .flatMap(pod -> objects.settingsOf(pod.getSpec()).stream());
   }
 
   /**
@@ -188,6 +188,6 @@ public final class StageDeployment {
     return new TemplateChange.Version(
         Objects.requireNonNullElse(metadata.getAnnotations(), Map.of()),
         pod,
-        cache.configOf(deployment.getMetadata().getNamespace(), pod).orElse(""));
+        objects.configOf(pod).orElse(""));
   }
 }

@@ -46,10 +46,33 @@ public final class StagePlanner {
       StageLimits limits,
       Instant now) {
     var replicas = ReplicaPlanner.plan(request, live);
-    var history = stored.orElseGet(() -> HistoryUpdate.initial(request, live));
-    var start = new PlanningContext(request, live, history, replicas.count(), hasTurn, limits, now);
-    var awake = new StagePlanner(VersionTransitions.settle(start)).planWith(replicas);
+    var settled = settle(request, live, stored, replicas, hasTurn, limits, now);
+    var awake = new StagePlanner(settled).planWith(replicas);
     return sleeps(request, live, awake) ? awake.asleep(ReplicaPlanner.stop(request, live)) : awake;
+  }
+
+  /** The history that a plan would store. It tells which proven version the caller must look up. */
+  public static RolloutHistory nextHistory(
+      StageRequest request,
+      LiveStage live,
+      Optional<RolloutHistory> stored,
+      StageLimits limits,
+      Instant now) {
+    var replicas = ReplicaPlanner.plan(request, live);
+    return settle(request, live, stored, replicas, false, limits, now).history();
+  }
+
+  private static PlanningContext settle(
+      StageRequest request,
+      LiveStage live,
+      Optional<RolloutHistory> stored,
+      Replicas replicas,
+      boolean hasTurn,
+      StageLimits limits,
+      Instant now) {
+    var history = stored.orElseGet(() -> HistoryUpdate.initial(request, live));
+    return VersionTransitions.settle(
+        new PlanningContext(request, live, history, replicas.count(), hasTurn, limits, now));
   }
 
   /**

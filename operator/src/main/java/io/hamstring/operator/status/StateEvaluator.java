@@ -7,7 +7,6 @@ import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.resources.ManagedPipelines;
-import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
@@ -43,15 +42,10 @@ import java.util.TreeMap;
 public final class StateEvaluator {
 
   private final TelemetryStore telemetryStore;
-  private final WorkerPodCache workerPodCache;
   private final TelemetryConfig telemetryConfig;
 
-  public StateEvaluator(
-      TelemetryStore telemetryStore,
-      WorkerPodCache workerPodCache,
-      TelemetryConfig telemetryConfig) {
+  public StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig telemetryConfig) {
     this.telemetryStore = telemetryStore;
-    this.workerPodCache = workerPodCache;
     this.telemetryConfig = telemetryConfig;
   }
 
@@ -73,6 +67,7 @@ public final class StateEvaluator {
       PipelineState before,
       HamstringPipeline resource,
       ReconcileOutcome outcome,
+      List<StageWorkerStatus> counted,
       Map<String, StagePlan> plans,
       ScalingPlan scaling,
       Instant now) {
@@ -81,7 +76,7 @@ public final class StateEvaluator {
     }
     var running = outcome.runningPipeline();
     var written = written(resource, before, now);
-    var workers = withScaleUps(workersOf(running, plans, scaling), before, now);
+    var workers = withScaleUps(SleepingWorkers.in(running, counted, plans, scaling), before, now);
     // If no pipeline was running before, there were no stages to observe.
     var isFirstObservation = before == null || before.pipeline().isEmpty() && running != null;
     var names = workers.stream().map(StageWorkerStatus::stage).toList();
@@ -121,19 +116,13 @@ public final class StateEvaluator {
 
   /** The state after a poll. */
   public PipelineState afterPoll(
-      PipelineState before, Map<String, StagePlan> plans, ScalingPlan scaling, Instant now) {
-    var counted = workersOf(before.outcome().runningPipeline(), plans, scaling);
-    return afterPoll(before, counted, plans, scaling, now);
-  }
-
-  PipelineState afterPoll(
       PipelineState before,
       List<StageWorkerStatus> counted,
       Map<String, StagePlan> plans,
       ScalingPlan scaling,
       Instant now) {
     var pipeline = before.outcome().runningPipeline();
-    var workers = withScaleUps(counted, before, now);
+    var workers = withScaleUps(SleepingWorkers.in(pipeline, counted, plans, scaling), before, now);
     if (pipeline != null) {
       var key = PipelineKey.of(pipeline);
       for (var stage : workers) {
@@ -169,13 +158,6 @@ public final class StateEvaluator {
             .filter(PipelineStage::suspend)
             .map(PipelineStage::name)
             .toList();
-  }
-
-  private List<StageWorkerStatus> workersOf(
-      Pipeline pipeline, Map<String, StagePlan> plans, ScalingPlan scaling) {
-    return pipeline == null
-        ? List.of()
-        : SleepingWorkers.in(pipeline, workerPodCache.statusOf(pipeline), plans, scaling);
   }
 
   private static List<StageWorkerStatus> withScaleUps(

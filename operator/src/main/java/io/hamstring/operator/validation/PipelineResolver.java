@@ -80,8 +80,7 @@ public final class PipelineResolver {
    * Resolves the pipeline that runs with an applied spec; empty if its Kafka credentials are
    * missing or the operator is not allowed to use them.
    */
-  public Optional<Pipeline> restore(
-      HamstringPipeline resource, AppliedSpec applied, UnaryOperator<Pipeline> withDraining) {
+  public Optional<Pipeline> restore(HamstringPipeline resource, AppliedSpec applied) {
     var key = ManagedPipelines.keyOf(resource);
     try {
       return applied
@@ -89,8 +88,7 @@ public final class PipelineResolver {
           .flatMap(earlier -> SpecResolver.resolveApplied(earlier).pipeline())
           .filter(policy::allowsKafkaAccess)
           .flatMap(pipeline -> withAvailableSecrets(key, pipeline))
-          .map(this::withAvailableStandbys)
-          .map(withDraining);
+          .map(this::withAvailableStandbys);
     } catch (KubernetesClientException outage) {
       LOG.warn("cannot read the Secrets of {}: {}", key, ApiErrors.messageOf(outage));
       return Optional.empty();
@@ -106,7 +104,8 @@ public final class PipelineResolver {
     if (!ReportedStages.exist(resource)) {
       return Optional.empty();
     }
-    return restore(resource, AppliedSpec.of(resource), withDraining)
+    return restore(resource, AppliedSpec.of(resource))
+        .map(withDraining)
         .flatMap(latest -> ReportedStages.within(latest, resource));
   }
 

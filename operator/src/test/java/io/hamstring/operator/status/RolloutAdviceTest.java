@@ -55,8 +55,7 @@ class RolloutAdviceTest {
   private final Pipeline pipeline = TestSpecs.with("/stages", STAGES).pipeline().orElseThrow();
   private final TelemetryStore store = new TelemetryStore();
   private final StateEvaluator evaluator =
-      new StateEvaluator(
-          store, null, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
+      new StateEvaluator(store, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
   private final Map<String, StagePlan> plans =
       new HashMap<>(
           Map.of("a", proven("v1", StageRollout.NONE), "b", proven("v1", StageRollout.NONE)));

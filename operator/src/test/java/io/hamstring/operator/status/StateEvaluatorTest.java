@@ -43,7 +43,7 @@ class StateEvaluatorTest {
   private final TelemetryStore telemetryStore = new TelemetryStore();
   private final StateEvaluator evaluator =
       new StateEvaluator(
-          telemetryStore, null, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
+          telemetryStore, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
   private PipelineState state;
 
   private PipelineState resolved(HamstringPipeline resource, long second) {
@@ -60,7 +60,13 @@ class StateEvaluatorTest {
             SecretGracePeriod.NONE);
     state =
         evaluator.afterReconcile(
-            state, resource, outcome, Map.of(), ScalingPlan.NONE, T0.plusSeconds(second));
+            state,
+            resource,
+            outcome,
+            List.of(),
+            Map.of(),
+            ScalingPlan.NONE,
+            T0.plusSeconds(second));
     return state;
   }
 

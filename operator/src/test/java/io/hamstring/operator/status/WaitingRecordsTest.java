@@ -49,8 +49,7 @@ class WaitingRecordsTest {
 
   private final TelemetryStore store = new TelemetryStore();
   private final StateEvaluator evaluator =
-      new StateEvaluator(
-          store, null, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
+      new StateEvaluator(store, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
   private final Report report = Report.of("w-0", 1).owning(0).owning(1);
   private PipelineConditions conditions = PipelineConditions.notObserved();
   private StagePhase phase = StagePhase.RUNNING;

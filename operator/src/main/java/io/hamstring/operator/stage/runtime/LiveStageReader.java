@@ -1,11 +1,7 @@
 package io.hamstring.operator.stage.runtime;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.report.Tolerance;
-import io.hamstring.operator.resources.OwnedResourceCache;
-import io.hamstring.operator.resources.StageDeployment;
-import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
@@ -16,72 +12,50 @@ import io.hamstring.operator.stage.VersionState;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.Partition;
-import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.TelemetryConfig;
-import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.Wiring;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads a stage's live state and stored rollout history from the operator's caches. */
-public record LiveStageReader(
-    OwnedResourceCache objects,
-    WorkerPodCache pods,
-    TelemetryStore telemetry,
-    TelemetryConfig config) {
+/** Reduces a snapshot to what the planner needs to know about one stage. */
+record LiveStageReader(TelemetryConfig config) {
 
   /** The window over which a stage's dead-lettered and skipped records are counted. */
   private static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
-
-  Optional<StageDeployment> deploymentOf(Pipeline pipeline, String stage) {
-    return pods.stageDeploymentOf(PipelineKey.of(pipeline).stage(stage));
-  }
-
-  RolloutConfigMap configMapOf(Pipeline pipeline, String stage) {
-    return new RolloutConfigMap(pods.rolloutEntriesOf(PipelineKey.of(pipeline).stage(stage)));
-  }
-
-  Optional<RolloutHistory> historyOf(Pipeline pipeline, String stage, Instant now) {
-    var version = deploymentOf(pipeline, stage).map(StageDeployment::version).orElse("");
-    return configMapOf(pipeline, stage).history(version, now);
-  }
 
   /**
    * The brokers, consumer group and topics in the worker configuration of a pod template; empty if
    * that configuration no longer exists.
    */
-  Optional<Wiring> wiringOf(String namespace, PodTemplateSpec template) {
-    return objects.settingsOf(namespace, template.getSpec()).map(Wiring::of);
+  private static Optional<Wiring> wiringOf(PipelineSnapshot snapshot, PodTemplateSpec template) {
+    return snapshot.objects().settingsOf(template.getSpec()).map(Wiring::of);
   }
 
   /**
    * The former name of a renamed stage, which is recognized by its consumer group. The result is
    * empty once the stage under the former name no longer holds the proven version.
    */
-  Optional<String> predecessorOf(
-      HamstringPipeline owner, Pipeline pipeline, PipelineStage stage, Instant now) {
+  static Optional<String> predecessorOf(
+      PipelineSnapshot snapshot, Pipeline pipeline, PipelineStage stage) {
     var names = pipeline.stages().stream().map(PipelineStage::name).toList();
-    var history = historyOf(pipeline, stage.name(), now);
-    if (history.isPresent() || deploymentOf(pipeline, stage.name()).isPresent()) {
+    var history = snapshot.historyOf(stage.name());
+    if (history.isPresent() || snapshot.deploymentOf(stage.name()).isPresent()) {
       return history.map(RolloutHistory::predecessor).filter(name -> !names.contains(name));
     }
-    return objects.deploymentsOf(owner).stream()
+    return snapshot.objects().deployments().stream()
         .filter(
             other ->
-                wiringOf(pipeline.namespace(), other.getSpec().getTemplate())
+                wiringOf(snapshot, other.getSpec().getTemplate())
                     .filter(wiring -> wiring.group().equals(stage.group()))
                     .isPresent())
         .map(other -> other.getMetadata().getLabels().get(ReservedPodNames.COMPONENT))
         .filter(name -> !names.contains(name))
         .filter(
-            name ->
-                historyOf(pipeline, name, now)
-                    .filter(LiveStageReader::hasNoProvenVersion)
-                    .isEmpty())
+            name -> snapshot.historyOf(name).filter(LiveStageReader::hasNoProvenVersion).isEmpty())
         .sorted()
         .findFirst();
   }
@@ -90,16 +64,15 @@ public record LiveStageReader(
     return history.state() == VersionState.FIRST || history.predecessor() != null;
   }
 
-  LiveStage read(
-      Pipeline pipeline,
-      StageRequest request,
-      Optional<String> predecessor,
-      Optional<ProvenTemplate> proven,
-      Instant now) {
-    var own = deploymentOf(pipeline, request.name());
-    var earlier = predecessor.flatMap(name -> deploymentOf(pipeline, name));
-    var earlierHistory = predecessor.flatMap(name -> historyOf(pipeline, name, now));
-    var window = telemetry.of(PipelineKey.of(pipeline).stage(request.name()));
+  LiveStage read(PipelineSnapshot snapshot, StageInputs inputs, StageRequest request) {
+    var pipeline = inputs.pipeline();
+    var predecessor = inputs.predecessor();
+    var proven = inputs.proven();
+    var now = snapshot.now();
+    var own = snapshot.deploymentOf(request.name());
+    var earlier = predecessor.flatMap(snapshot::deploymentOf);
+    var earlierHistory = predecessor.flatMap(snapshot::historyOf);
+    var window = snapshot.windowOf(request.name());
     var maxAge = config.thresholds(pipeline).maxReportAge();
     return new LiveStage(
         pipeline.namespace(),
@@ -108,7 +81,7 @@ public record LiveStageReader(
                 live.describe(
                     live.version().equals(request.version())
                         ? Optional.of(request.wiring())
-                        : wiringOf(pipeline.namespace(), live.template()),
+                        : wiringOf(snapshot, live.template()),
                     proven.map(ProvenTemplate::template))),
         Stream.concat(own.stream(), earlier.stream())
             .flatMap(

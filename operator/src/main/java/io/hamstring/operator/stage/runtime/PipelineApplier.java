@@ -17,6 +17,7 @@ import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.resources.ApplyResult;
 import io.hamstring.operator.resources.DeploymentDecision;
 import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.resources.PipelineObjects;
 import io.hamstring.operator.resources.ReportTokens;
 import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.resources.RoleTokenKeyStore;
@@ -42,14 +43,15 @@ public record PipelineApplier(
     ResourceApplier resourceApplier) {
 
   /** The objects derived from the spec alone. Draining stages have none. */
-  public List<HasMetadata> desired(Pipeline pipeline, DrainPlanner drain) {
+  public List<HasMetadata> desired(Pipeline pipeline, DrainPlanner.Result draining) {
     var current =
         pipeline.with(pipeline.stages().stream().filter(stage -> !stage.isDraining()).toList());
-    return drain.annotate(
-        current,
+    var desired =
         DesiredResources.of(current, workerImage, roleTokens.tokenOf(current)).stream()
             .filter(this::isEnabled)
-            .toList());
+            .toList();
+    draining.annotate(current, desired);
+    return desired;
   }
 
   private boolean isEnabled(HasMetadata object) {
@@ -58,7 +60,10 @@ public record PipelineApplier(
 
   /** Applies all objects, and deletes those that no plan needs. */
   public ApplyResult apply(
-      HamstringPipeline owner, List<HasMetadata> desired, List<PlannedStage> stages) {
+      HamstringPipeline owner,
+      PipelineObjects snapshot,
+      List<HasMetadata> desired,
+      List<PlannedStage> stages) {
     var objects = new ArrayList<HasMetadata>();
     for (var object : desired) {
       objects.addAll(
@@ -70,6 +75,7 @@ public record PipelineApplier(
     var kept = namesToKeep(stages);
     return resourceApplier.apply(
         owner,
+        snapshot,
         objects,
         decisions(stages),
         withDefaultAccount(owner, stages),
@@ -81,7 +87,10 @@ public record PipelineApplier(
    * creates no stage and deletes nothing.
    */
   public ApplyResult applyPlansOnly(
-      HamstringPipeline owner, List<HasMetadata> desired, List<PlannedStage> stages) {
+      HamstringPipeline owner,
+      PipelineObjects snapshot,
+      List<HasMetadata> desired,
+      List<PlannedStage> stages) {
     var existing = stages.stream().filter(planned -> planned.live().isPresent()).toList();
     var objects = new ArrayList<HasMetadata>();
     for (var object : desired) {
@@ -90,7 +99,7 @@ public record PipelineApplier(
       }
     }
     return resourceApplier.applyWithoutDeleting(
-        owner, objects, decisions(existing), withDefaultAccount(owner, existing));
+        owner, snapshot, objects, decisions(existing), withDefaultAccount(owner, existing));
   }
 
   /**
@@ -123,7 +132,7 @@ public record PipelineApplier(
     for (var planned : stages) {
       if (planned.stage().objectName().equals(desired.getMetadata().getName())) {
         var stage = ManagedPipelines.keyOf(owner).stage(planned.stage().name());
-        var token = reportTokens.of(stage, owner.getMetadata().getUid());
+        var token = reportTokens.of(stage, owner.getMetadata().getUid(), planned.rolloutEntries());
         var stored =
             RolloutConfigMap.of(
                 planned.plan(), planned.fallback(), token, feedersOf(planned, stages));

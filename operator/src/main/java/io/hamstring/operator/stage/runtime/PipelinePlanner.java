@@ -4,9 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.operator.desired.DesiredResources;
 import io.hamstring.operator.desired.ReplayDemand;
 import io.hamstring.operator.resources.SecretWatcher;
 import io.hamstring.operator.resources.StageDeployment;
@@ -23,23 +20,22 @@ import io.hamstring.operator.stage.VersionState;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.telemetry.TelemetryConfig;
+import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.Wiring;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs the {@link StagePlanner} for the stages of one pipeline: in each reconciliation, and again
- * after each poll to find out whether another reconciliation is due. It decides nothing itself. One
- * thread at a time reconciles; any thread may call {@link #replan} and {@link #plans}.
+ * Runs the {@link StagePlanner} on a snapshot for the stages of one pipeline, and books the rollout
+ * slots that the plans use. It decides nothing itself, and only the pipeline's step calls it.
  */
 public final class PipelinePlanner {
 
@@ -49,33 +45,6 @@ public final class PipelinePlanner {
   private final OffsetGate offsets;
   private final Function<String, ReplayDemand> replays;
   private final BiPredicate<Pipeline, String> hasOpenReplay;
-  private final Clock clock;
-
-  private final AtomicReference<Latest> latest =
-      new AtomicReference<>(new Latest(Map.of(), Map.of()));
-
-  /**
-   * The planning inputs that come from a reconciliation. The remaining inputs are refreshed after
-   * each poll.
-   */
-  private record Inputs(
-      Pipeline pipeline,
-      PipelineStage stage,
-      String version,
-      PipelineAnnotations annotations,
-      Source source,
-      Optional<String> predecessor,
-      Optional<ProvenTemplate> proven) {
-
-    Inputs with(Optional<ProvenTemplate> found) {
-      return new Inputs(pipeline, stage, version, annotations, source, predecessor, found);
-    }
-  }
-
-  private record Reconciled(Inputs inputs, StagePlan plan) {}
-
-  /** The results of the last reconciliation and the latest plans, both by stage name. */
-  private record Latest(Map<String, Reconciled> reconciled, Map<String, StagePlan> plans) {}
 
   /**
    * Creates the planner of one pipeline.
@@ -84,134 +53,109 @@ public final class PipelinePlanner {
    * @param hasOpenReplay whether the spec asks for a replay of this stage that has not ended
    */
   public PipelinePlanner(
-      LiveStageReader reader,
+      TelemetryStore telemetry,
+      TelemetryConfig config,
       KubernetesClient client,
       SecretWatcher secrets,
       RolloutSlots slots,
       Function<String, ReplayDemand> replays,
-      BiPredicate<Pipeline, String> hasOpenReplay,
-      Clock clock) {
-    this.reader = reader;
+      BiPredicate<Pipeline, String> hasOpenReplay) {
+    this.reader = new LiveStageReader(config);
     this.fallbacks = new FallbackFinder(client, secrets);
     this.slots = slots;
-    this.offsets = new OffsetGate(reader.telemetry());
+    this.offsets = new OffsetGate(telemetry);
     this.replays = replays;
     this.hasOpenReplay = hasOpenReplay;
-    this.clock = clock;
-  }
-
-  /** The latest plans by stage. */
-  public Map<String, StagePlan> plans() {
-    return latest.get().plans();
   }
 
   /**
    * Plans all stages for a reconciliation.
    *
    * @param desired the objects derived from the spec alone
+   * @param before the plan of the previous reconciliation
    */
   public List<PlannedStage> plan(
-      HamstringPipeline owner, Pipeline pipeline, List<HasMetadata> desired, Source source) {
+      PipelineSnapshot snapshot,
+      Pipeline pipeline,
+      PipelineAnnotations annotations,
+      List<HasMetadata> desired,
+      Source source,
+      PipelinePlan before) {
     slots.setStageCount(PipelineKey.of(pipeline), pipeline.stages().size());
     var planned = new ArrayList<PlannedStage>();
-    var reconciled = new HashMap<String, Reconciled>();
-    var plans = new HashMap<String, StagePlan>();
     for (var stage : pipeline.stages()) {
-      var live = reader.deploymentOf(pipeline, stage.name());
-      var wanted =
-          wantedTemplate(pipeline, stage, desired, live).filter(any -> source.hasTemplate());
-      var inputs =
-          new Inputs(
+      var wanted = wantedTemplate(snapshot, stage, desired).filter(_ -> source.hasTemplate());
+      var bare =
+          new StageInputs(
               pipeline,
               stage,
               wanted
                   .map(PodTemplates::versionOf)
-                  .or(() -> live.map(StageDeployment::version))
+                  .or(() -> snapshot.deploymentOf(stage.name()).map(StageDeployment::version))
                   .orElse(""),
-              PipelineAnnotations.of(owner.getMetadata().getAnnotations()),
+              annotations,
               stage.isDraining() && source != Source.PAUSED ? Source.REMOVED : source,
-              reader.predecessorOf(owner, pipeline, stage, clock.instant()),
+              LiveStageReader.predecessorOf(snapshot, pipeline, stage),
               Optional.empty());
-      var plan = plan(inputs);
-      if (plan.history().trial() != null) {
-        // A failure can be reported between two plans, and its rollback requires another lookup.
-        boolean hadFailed;
-        do {
-          hadFailed = hasFailed(plan);
-          inputs = inputs.with(provenTemplate(inputs, plan, wanted));
-          plan = plan(inputs);
-        } while (hasFailed(plan) && !hadFailed);
-      }
-      planned.add(withObjects(inputs, plan, wanted, live));
-      reconciled.put(stage.name(), new Reconciled(inputs, plan));
-      plans.put(stage.name(), plan);
+      var demand = demandOf(stage);
+      var request = requestOf(bare, demand);
+      var history =
+          StagePlanner.nextHistory(
+              request,
+              reader.read(snapshot, bare, request),
+              storedHistory(snapshot, stage),
+              StageLimits.DEFAULT,
+              snapshot.now());
+      var inputs =
+          bare.with(fallbacks.find(snapshot, bare, history, wanted, before.provenOf(stage.name())));
+      planned.add(withObjects(snapshot, inputs, plan(snapshot, inputs, request), wanted, demand));
     }
-    if (plans.values().stream().allMatch(plan -> plan.history().trial() == null)) {
+    if (planned.stream().allMatch(stage -> stage.plan().history().trial() == null)) {
       fallbacks.release(PipelineKey.of(pipeline));
     }
-    latest.set(new Latest(Map.copyOf(reconciled), Map.copyOf(plans)));
     return planned;
   }
 
-  /**
-   * Plans again with the current live state, and returns whether a Kubernetes object has to change.
-   */
-  public boolean replan() {
-    var before = latest.get();
+  /** The plans by stage name that the inputs of a reconciliation lead to in a later snapshot. */
+  public Map<String, StagePlan> plansFor(PipelineSnapshot snapshot, PipelinePlan reconciled) {
     var plans = new HashMap<String, StagePlan>();
-    var isDue = false;
-    for (var last : before.reconciled().values()) {
-      var plan = plan(last.inputs());
-      plans.put(last.inputs().stage().name(), plan);
-      isDue |= last.inputs().source() != Source.PAUSED && !plan.hasSameEffectAs(last.plan());
+    for (var inputs : reconciled.inputs()) {
+      var request = requestOf(inputs, demandOf(inputs.stage()));
+      plans.put(inputs.stage().name(), plan(snapshot, inputs, request));
     }
-    return latest.compareAndSet(before, new Latest(before.reconciled(), Map.copyOf(plans)))
-        && isDue;
+    return Map.copyOf(plans);
   }
 
-  /** Whether the latest reconciliation handled a spec edit. */
-  public boolean hasPlannedEdit() {
-    return latest.get().reconciled().values().stream()
-        .anyMatch(last -> last.inputs().source() == Source.EDIT);
-  }
-
-  /**
-   * Whether a Secret or ConfigMap that a proven version requires is missing. The caller must check
-   * again later, because no watch event signals that the object has been created.
-   */
-  public boolean lacksObject() {
-    return latest.get().reconciled().values().stream()
-        .flatMap(last -> last.inputs().proven().stream())
-        .anyMatch(proven -> proven.fallback().missing().isPresent());
-  }
-
-  private StagePlan plan(Inputs inputs) {
-    var now = clock.instant();
+  private StageRequest requestOf(StageInputs inputs, ReplayDemand demand) {
     var stage = inputs.stage();
-    var request =
-        new StageRequest(
-            inputs.pipeline().name(),
-            stage.name(),
-            inputs.version(),
-            Wiring.of(stage.settings()),
-            stage.wantedPods(),
-            stage.standby(),
-            stage.replicaPolicy().asksForSleep(),
-            inputs.pipeline().isSuspended(stage),
-            demandOf(stage).stoppedFor(),
-            hasOpenReplay.test(inputs.pipeline(), stage.name()),
-            Optional.empty(),
-            stage.trialDuration(),
-            inputs.annotations(),
-            inputs.source());
-    var live = reader.read(inputs.pipeline(), request, inputs.predecessor(), inputs.proven(), now);
-    // Ignore the stored history of a removed stage, so that its objects stay unchanged while it
-    // drains.
-    Optional<RolloutHistory> history =
-        stage.isDraining()
-            ? Optional.empty()
-            : reader.historyOf(inputs.pipeline(), stage.name(), now);
-    var key = PipelineKey.of(inputs.pipeline()).stage(stage.name());
+    return new StageRequest(
+        inputs.pipeline().name(),
+        stage.name(),
+        inputs.version(),
+        Wiring.of(stage.settings()),
+        stage.wantedPods(),
+        stage.standby(),
+        stage.replicaPolicy().asksForSleep(),
+        inputs.pipeline().isSuspended(stage),
+        demand.stoppedFor(),
+        hasOpenReplay.test(inputs.pipeline(), stage.name()),
+        Optional.empty(),
+        stage.trialDuration(),
+        inputs.annotations(),
+        inputs.source());
+  }
+
+  /** A removed stage's history is ignored, so that its objects stay unchanged while it drains. */
+  private static Optional<RolloutHistory> storedHistory(
+      PipelineSnapshot snapshot, PipelineStage stage) {
+    return stage.isDraining() ? Optional.empty() : snapshot.historyOf(stage.name());
+  }
+
+  private StagePlan plan(PipelineSnapshot snapshot, StageInputs inputs, StageRequest request) {
+    var now = snapshot.now();
+    var live = reader.read(snapshot, inputs, request);
+    var history = storedHistory(snapshot, inputs.stage());
+    var key = PipelineKey.of(inputs.pipeline()).stage(request.name());
     var plan = StagePlanner.plan(request, live, history, false, StageLimits.DEFAULT, now);
     var wait = offsetWait(inputs, live, plan, now);
     if (wait.isPresent()) {
@@ -236,7 +180,8 @@ public final class PipelinePlanner {
     return plan;
   }
 
-  private Optional<String> offsetWait(Inputs inputs, LiveStage live, StagePlan plan, Instant now) {
+  private Optional<String> offsetWait(
+      StageInputs inputs, LiveStage live, StagePlan plan, Instant now) {
     var key = PipelineKey.of(inputs.pipeline()).stage(inputs.stage().name());
     if (plan.replicas().count() == 0) {
       offsets.onStopped(key);
@@ -250,14 +195,11 @@ public final class PipelinePlanner {
     return stage.isDraining() ? ReplayDemand.NONE : replays.apply(stage.name());
   }
 
-  private Optional<PodTemplateSpec> wantedTemplate(
-      Pipeline pipeline,
-      PipelineStage stage,
-      List<HasMetadata> desired,
-      Optional<StageDeployment> live) {
+  private static Optional<PodTemplateSpec> wantedTemplate(
+      PipelineSnapshot snapshot, PipelineStage stage, List<HasMetadata> desired) {
     var outdated =
-        reader
-            .historyOf(pipeline, stage.name(), clock.instant())
+        snapshot
+            .historyOf(stage.name())
             .filter(RolloutHistory::hasOutdatedProof)
             .map(RolloutHistory::proven);
     return desired.stream()
@@ -269,136 +211,46 @@ public final class PipelinePlanner {
             object ->
                 PodTemplates.withVersion(
                     ((Deployment) object).getSpec().getTemplate(),
-                    live.map(StageDeployment::template),
+                    snapshot.deploymentOf(stage.name()).map(StageDeployment::template),
                     outdated))
         .findFirst();
   }
 
-  private Optional<ProvenTemplate> provenTemplate(
-      Inputs inputs, StagePlan plan, Optional<PodTemplateSpec> wanted) {
-    var namespace = inputs.pipeline().namespace();
-    return findTemplate(inputs, plan.history())
-        .flatMap(
-            template -> {
-              var missing =
-                  hasFailed(plan)
-                      ? fallbacks.missingObject(namespace, template)
-                      : Optional.<String>empty();
-              var isOnPoisonOnly =
-                  wanted
-                      .filter(candidate -> isOnPoisonOnly(inputs, template, candidate))
-                      .isPresent();
-              var secrets = fallbacks.secretsHash(PipelineKey.of(inputs.pipeline()), template);
-              var hasOtherSecrets =
-                  secrets
-                      .filter(hash -> !hash.equals(SecretsStamp.of(template).hash()))
-                      .isPresent();
-              var renewal = secrets.map(hash -> PodTemplates.renewed(template, hash));
-              return reader
-                  .objects()
-                  .settingsOf(namespace, template.getSpec())
-                  .map(
-                      settings ->
-                          new LiveStage.Fallback(
-                              Wiring.of(settings),
-                              missing,
-                              hasOtherSecrets,
-                              renewal.map(PodTemplates::versionOf),
-                              canGiveUpRecords(settings),
-                              isOnPoisonOnly))
-                  .map(fallback -> new ProvenTemplate(template, renewal, fallback));
-            });
-  }
-
-  private static boolean hasFailed(StagePlan plan) {
-    return plan.rollout() == StagePhase.ROLLOUT_FAILED;
-  }
-
-  private boolean isOnPoisonOnly(Inputs inputs, PodTemplateSpec proven, PodTemplateSpec wanted) {
-    var wantedConfig = DesiredResources.configOf(inputs.stage().settings());
-    return reader
-        .objects()
-        .configOf(inputs.pipeline().namespace(), proven.getSpec())
-        .filter(config -> OnPoisonEdit.isOnlyChange(proven, config, wanted, wantedConfig))
-        .isPresent();
-  }
-
-  private static boolean canGiveUpRecords(WorkerSettings settings) {
-    var onPoison = settings.stage().onPoison();
-    return onPoison.deadLetterTopic() != null
-        || onPoison.then() == WorkerSettings.OnPoison.Then.SKIP;
-  }
-
-  private Optional<PodTemplateSpec> findTemplate(Inputs inputs, RolloutHistory history) {
-    var name = inputs.stage().name();
-    var holder = Optional.ofNullable(history.predecessor()).orElse(name);
-    var live = reader.deploymentOf(inputs.pipeline(), holder);
-    var current =
-        live.map(StageDeployment::template)
-            .filter(template -> PodTemplates.versionOf(template).equals(history.proven()))
-            .map(PodTemplates::versionOnly);
-    if (history.predecessor() != null) {
-      return current;
-    }
-    var known =
-        Optional.ofNullable(latest.get().reconciled().get(name))
-            .flatMap(last -> last.inputs().proven())
-            .map(ProvenTemplate::template);
-    var hash =
-        live.map(
-            deployment ->
-                deployment
-                    .object()
-                    .getMetadata()
-                    .getAnnotations()
-                    .get(RolloutConfigMap.FALLBACK_HASH));
-    return Stream.concat(
-            known.stream(),
-            reader.configMapOf(inputs.pipeline(), name).fallbackWith(hash.orElse(null)).stream())
-        .filter(template -> PodTemplates.versionOf(template).equals(history.proven()))
-        .findFirst()
-        .or(() -> current)
-        .or(
-            () ->
-                live.flatMap(
-                    deployment -> fallbacks.inReplicaSets(deployment.object(), history.proven())));
-  }
-
-  private PlannedStage withObjects(
-      Inputs inputs,
+  private static PlannedStage withObjects(
+      PipelineSnapshot snapshot,
+      StageInputs inputs,
       StagePlan plan,
       Optional<PodTemplateSpec> wanted,
-      Optional<StageDeployment> live) {
+      ReplayDemand demand) {
+    var name = inputs.stage().name();
     var history = plan.history();
     var fallback =
         inputs
             .proven()
             .map(ProvenTemplate::template)
-            .filter(any -> history.trial() != null && history.predecessor() == null);
+            .filter(_ -> history.trial() != null && history.predecessor() == null);
     var template =
         Stream.of(wanted, inputs.proven().flatMap(ProvenTemplate::renewal))
             .flatMap(Optional::stream)
             .filter(candidate -> PodTemplates.versionOf(candidate).equals(plan.version()))
             .findFirst()
-            .or(() -> fallback.filter(any -> history.state() == VersionState.ROLLED_BACK));
+            .or(() -> fallback.filter(_ -> history.state() == VersionState.ROLLED_BACK));
     return new PlannedStage(
-        inputs.stage(),
+        inputs,
         plan,
         template.map(
             chosen ->
-                demandOf(inputs.stage())
+                demand
                     .deadLetters()
                     .map(range -> PodTemplates.withDeadLetters(chosen, range))
                     .orElse(chosen)),
         fallback,
-        live,
+        snapshot.deploymentOf(name),
         inputs
             .predecessor()
-            .filter(name -> name.equals(history.predecessor()))
-            .flatMap(name -> reader.deploymentOf(inputs.pipeline(), name)),
-        reader.configMapOf(inputs.pipeline(), inputs.stage().name()).entries(),
-        reader
-            .historyOf(inputs.pipeline(), inputs.stage().name(), clock.instant())
-            .flatMap(plan::warningAfter));
+            .filter(former -> former.equals(history.predecessor()))
+            .flatMap(snapshot::deploymentOf),
+        snapshot.configMapOf(name).entries(),
+        snapshot.historyOf(name).flatMap(plan::warningAfter));
   }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param outputWarning a missing-output warning to emit once, before the plan is written
  */
 public record PlannedStage(
-    PipelineStage stage,
+    StageInputs inputs,
     StagePlan plan,
     Optional<PodTemplateSpec> template,
     Optional<PodTemplateSpec> fallback,
@@ -28,6 +28,10 @@ public record PlannedStage(
     Optional<StageDeployment> predecessor,
     Map<String, String> rolloutEntries,
     Optional<String> outputWarning) {
+
+  public PipelineStage stage() {
+    return inputs.stage();
+  }
 
   /** Whether workers of an older version than the spec's are running, or can return. */
   boolean mayRunOlderVersion() {
