@@ -1,5 +1,6 @@
 package io.hamstring.operator.controller;
 
+import com.google.common.base.Suppliers;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.controller.PipelineSupervisor.Decisions;
@@ -138,6 +139,7 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
                 valid,
                 snapshot,
                 before,
+                Suppliers.memoize(() -> supervisor.parts().runningStages().in(snapshot)),
                 supervisor,
                 resolver,
                 conflicts,
@@ -172,7 +174,7 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
         || outcome.reconcileBlocker().kind() == ReconcileBlocker.Kind.AWAITING_KAFKA) {
       return Optional.of(FAILURE_RETRY_DELAY);
     }
-    if (supervisor.parts().groupChanges().hasRefused()) {
+    if (result.isRefused()) {
       return Optional.of(GROUP_RETRY_DELAY);
     }
     if (resolver.lacksSecret(supervisor.key(), valid, outcome.runningPipeline())

@@ -2,8 +2,6 @@ package io.hamstring.operator.controller;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
-import io.hamstring.operator.autoscaler.ScalingPlanner;
-import io.hamstring.operator.autoscaler.runtime.PipelineScaler;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.fencing.StageFencingConfig;
 import io.hamstring.operator.fencing.runtime.FencingController;
@@ -11,16 +9,11 @@ import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.polling.ClusterIdLookup;
 import io.hamstring.operator.polling.TelemetryPoller;
-import io.hamstring.operator.replay.GroupChanges;
-import io.hamstring.operator.replay.PipelineReplays;
-import io.hamstring.operator.replay.ReplayStatuses;
 import io.hamstring.operator.replay.runtime.ClusterEnvironment;
-import io.hamstring.operator.replay.runtime.IntermediateTopicCheck;
 import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.resources.OwnedResourceCache;
 import io.hamstring.operator.resources.ReportTokens;
-import io.hamstring.operator.resources.ResourceApplier;
 import io.hamstring.operator.resources.RoleTokenKeyStore;
 import io.hamstring.operator.resources.SecretWatcher;
 import io.hamstring.operator.resources.WorkerPodCache;
@@ -28,19 +21,14 @@ import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.runtime.SharedThreads;
 import io.hamstring.operator.runtime.WorkQueue;
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.stage.runtime.EditChecks;
-import io.hamstring.operator.stage.runtime.PipelineApplier;
-import io.hamstring.operator.stage.runtime.PipelinePlanner;
 import io.hamstring.operator.stage.runtime.RolloutSlots;
 import io.hamstring.operator.standby.StageStandbyConfig;
 import io.hamstring.operator.standby.runtime.StandbyController;
 import io.hamstring.operator.status.EventRecorder;
 import io.hamstring.operator.status.PipelineMetrics;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
-import io.hamstring.operator.status.StateEvaluator;
 import io.hamstring.operator.status.StatusBuilder;
 import io.hamstring.operator.status.StatusUpdater;
-import io.hamstring.operator.statuspage.TakeoverHistory;
 import io.hamstring.operator.statuspage.runtime.PipelineViews;
 import io.hamstring.operator.statuspage.runtime.StatusPageServer;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -75,19 +63,15 @@ public final class PipelineController
   private final TelemetryStore telemetry = new TelemetryStore();
   private final ConflictDetector conflicts;
   private final RolloutSlots rolloutSlots = new RolloutSlots();
-  private final SharedThreads topicChecks = new SharedThreads("topic-checks");
+  private final SharedThreads kafkaReads = new SharedThreads("kafka-reads");
   private final WorkQueue<PipelineSupervisor> steps =
       new WorkQueue<>("steps", PipelineSupervisor::observe);
-  private final KubernetesClient client;
-  private final Clock clock;
   private final TelemetryConfig config;
   private final WorkerPodCache pods;
   private final SecretWatcher secrets;
   private final RoleTokenKeyStore roleTokens;
-  private final ReportTokens reportTokens = new ReportTokens();
-  private final OperatorSettings settings;
   private final PipelineMetrics metrics;
-  private final StateEvaluator evaluator;
+  private final SupervisorFactory factory;
   private final StatusUpdater statusUpdater;
   private final ReplayDispatcher replays;
   private final StandbyController standby;
@@ -103,8 +87,6 @@ public final class PipelineController
       Supplier<Optional<String>> crdProblem,
       PrometheusMeterRegistry registry,
       Clock clock) {
-    this.client = client;
-    this.clock = clock;
     config = new TelemetryConfig(settings.pollInterval(), settings.timeScale());
     pods = new WorkerPodCache(client, ownedResources);
     secrets = new SecretWatcher(client, pipelines::reconcile);
@@ -117,10 +99,8 @@ public final class PipelineController
             clusterIds,
             pods::namesOfEarlierWorkers);
     roleTokens = new RoleTokenKeyStore(client, settings.namespace());
-    this.settings = settings;
 
     var events = new EventRecorder(client, clock);
-    evaluator = new StateEvaluator(telemetry, config);
     statusUpdater =
         new StatusUpdater(
             client, supervisors.keys()::size, new StatusBuilder(telemetry), events, clock);
@@ -142,6 +122,21 @@ public final class PipelineController
     pods.addListener(standby);
     ownedResources.addStatusListener(supervisors::onWorkersChanged);
 
+    factory =
+        new SupervisorFactory(
+            client,
+            settings,
+            pods,
+            telemetry,
+            secrets,
+            roleTokens,
+            new ReportTokens(),
+            rolloutSlots,
+            pods::podsOf,
+            kafkaReads::executeInOrder,
+            supervisors::runningPipelines,
+            this,
+            clock);
     reconciler =
         new HamstringPipelineReconciler(
             this,
@@ -211,41 +206,10 @@ public final class PipelineController
 
   @Override
   public PipelineSupervisor supervisorOf(HamstringPipeline resource) {
-    var supervisor = supervisors.open(resource, key -> newSupervisor(key, resource));
+    var supervisor = supervisors.open(resource, _ -> factory.create(resource));
     // The delete event may have arrived before the supervisor existed.
     pipelines.forgetIfGone(supervisor.key());
     return supervisor;
-  }
-
-  private PipelineSupervisor newSupervisor(PipelineKey key, HamstringPipeline resource) {
-    evaluator.restoreWindows(resource);
-    var environment = new ClusterEnvironment(pods, telemetry, clock);
-    var groupChanges = new GroupChanges(environment);
-    var pipelineReplays = new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
-    var parts =
-        new PipelineParts(
-            groupChanges,
-            new IntermediateTopicCheck(
-                environment, topicChecks::executeInOrder, () -> requestReconcile(key)),
-            new EditChecks(telemetry, groupChanges::problemsOf),
-            new PipelineScaler(new ScalingPlanner(telemetry, config)),
-            new PipelinePlanner(
-                telemetry,
-                config,
-                client,
-                secrets,
-                rolloutSlots,
-                pipelineReplays::demandOf,
-                pipelineReplays::hasOpenRequest),
-            new PipelineApplier(
-                settings.workerImage(),
-                settings.disruptionBudgets(),
-                roleTokens,
-                reportTokens,
-                new ResourceApplier(client, pods)),
-            pipelineReplays,
-            new TakeoverHistory(key, telemetry, pods::podsOf));
-    return new PipelineSupervisor(key, pods, telemetry, evaluator, parts, this, clock);
   }
 
   @Override
@@ -314,7 +278,7 @@ public final class PipelineController
     fencing.close();
     standby.close();
     replays.close();
-    topicChecks.close();
+    kafkaReads.close();
     statusUpdater.close();
     secrets.close();
   }

@@ -1,10 +1,7 @@
 package io.hamstring.operator.controller;
 
 import io.hamstring.operator.autoscaler.runtime.PipelineScaler;
-import io.hamstring.operator.replay.GroupChanges;
 import io.hamstring.operator.replay.PipelineReplays;
-import io.hamstring.operator.replay.runtime.IntermediateTopicCheck;
-import io.hamstring.operator.stage.runtime.EditChecks;
 import io.hamstring.operator.stage.runtime.PipelineApplier;
 import io.hamstring.operator.stage.runtime.PipelinePlanner;
 import io.hamstring.operator.statuspage.TakeoverHistory;
@@ -13,9 +10,8 @@ import io.hamstring.operator.statuspage.TakeoverHistory;
  * The per-pipeline components. Their in-memory state is discarded with the pipeline's supervisor.
  */
 record PipelineParts(
-    GroupChanges groupChanges,
-    IntermediateTopicCheck intermediateTopics,
-    EditChecks editChecks,
+    RunningStages runningStages,
+    ContinuityCheck continuity,
     PipelineScaler scaler,
     PipelinePlanner planner,
     PipelineApplier applier,

@@ -67,8 +67,12 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
   /** What a reconciliation continues from, and what it leaves for the following steps. */
   record Decisions(PipelinePlan plan, Drain drain) {}
 
-  /** The result of a reconciliation. */
-  record Reconciled(ReconcileOutcome outcome, Decisions decisions) {}
+  /**
+   * The result of a reconciliation.
+   *
+   * @param isRefused whether the continuity rules have refused the latest spec
+   */
+  record Reconciled(ReconcileOutcome outcome, Decisions decisions, boolean isRefused) {}
 
   /** The threads and clients shared by all pipelines. */
   public interface SharedServices {

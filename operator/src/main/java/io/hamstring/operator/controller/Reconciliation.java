@@ -4,9 +4,15 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.continuity.RunningStage;
+import io.hamstring.operator.continuity.SqlGroupChecks;
+import io.hamstring.operator.controller.ContinuityCheck.Accept;
+import io.hamstring.operator.controller.ContinuityCheck.Decision;
+import io.hamstring.operator.controller.ContinuityCheck.Pending;
+import io.hamstring.operator.controller.ContinuityCheck.Refuse;
+import io.hamstring.operator.controller.ContinuityCheck.Wait;
 import io.hamstring.operator.controller.PipelineSupervisor.Decisions;
 import io.hamstring.operator.controller.PipelineSupervisor.Reconciled;
-import io.hamstring.operator.replay.NewIntermediateTopics;
 import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.ApplyResult;
@@ -29,13 +35,12 @@ import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.validation.ClaimUndecidedException;
 import io.hamstring.operator.validation.ConflictDetector;
 import io.hamstring.operator.validation.PipelineResolver;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One reconciliation of a pipeline: resolve, plan, apply. It decides on one snapshot, and only
@@ -50,17 +55,12 @@ record Reconciliation(
     SpecResolution valid,
     PipelineSnapshot snapshot,
     Decisions before,
+    Supplier<List<RunningStage>> runningStages,
     PipelineSupervisor supervisor,
     PipelineResolver resolver,
     ConflictDetector conflicts,
     EventRecorder events,
     Consumer<PipelineKey> onGone) {
-
-  /** For this long, a pending check of intermediate topics postpones all writes. */
-  private static final Duration USUAL_CHECK_TIME = Duration.ofSeconds(15);
-
-  /** Helm and Flux fail a stalled release, whose Kafka cluster may take this long to start. */
-  private static final Duration KAFKA_START_TIME = Duration.ofMinutes(10);
 
   private static final ReconcileBlocker PAUSED =
       new ReconcileBlocker(
@@ -75,6 +75,7 @@ record Reconciliation(
    * @param result a failure if an error stopped the processing of the latest spec
    * @param draining the pipeline, resolved from the latest spec if that can be applied, otherwise
    *     from an earlier spec; may be null
+   * @param decision of the continuity rules; null if they have not judged the latest spec
    */
   private record Target(
       SpecResolution latest,
@@ -82,7 +83,8 @@ record Reconciliation(
       ApplyResult result,
       DrainPlanner.Result draining,
       Source source,
-      Writes writes) {}
+      Writes writes,
+      Decision decision) {}
 
   /** What a reconciliation is allowed to change in the cluster. */
   private enum Writes {
@@ -124,39 +126,55 @@ record Reconciliation(
   private Target resolve() {
     var resolved = resolver.complete(resource, valid);
     if (resolved.pipeline().isEmpty()) {
-      return earlier(resolved, ReconcileBlocker.NONE, ApplyResult.SUCCESS);
+      return earlier(resolved, ReconcileBlocker.NONE, ApplyResult.SUCCESS, null);
     }
     var wanted = resolved.pipeline().get();
-    var problems = supervisor.parts().editChecks().problemsOf(snapshot, wanted, annotations());
-    if (!problems.isEmpty()) {
-      var refused = SpecResolution.invalid(problemsOf(problems), resolved.specWarnings());
-      return earlier(refused, ReconcileBlocker.NONE, ApplyResult.SUCCESS);
-    }
     var draining = withDraining(wanted);
-    var pipeline = draining.pipeline();
-    var warnings = new ArrayList<>(resolved.specWarnings());
-    warnings.addAll(problemsOf(draining.warnings()));
-    var latest = SpecResolution.of(pipeline, warnings);
+    var latest = warned(resolved, draining.pipeline(), draining.warnings());
     if (annotations().isPaused()) {
-      return earlier(latest, ReconcileBlocker.NONE, ApplyResult.SUCCESS);
+      return earlier(latest, PAUSED, ApplyResult.SUCCESS, null);
     }
-    var isEdit =
-        supervisor.appliedSpec(resource).filter(applied -> applied.isCurrentIn(resource)).isEmpty();
-    var blocker =
-        conflicts
-            .claim(resource, pipeline)
-            .map(conflict -> new ReconcileBlocker(ReconcileBlocker.Kind.CONFLICT, conflict))
-            .or(() -> isEdit ? foreignRecords(pipeline) : Optional.empty());
-    if (blocker.isPresent()) {
-      return earlier(latest, blocker.get(), ApplyResult.SUCCESS);
+    var conflict = conflicts.claim(resource, draining.pipeline());
+    if (conflict.isPresent()) {
+      var blocker = new ReconcileBlocker(ReconcileBlocker.Kind.CONFLICT, conflict.get());
+      return earlier(latest, blocker, ApplyResult.SUCCESS, null);
     }
-    return new Target(
-        latest,
-        ReconcileBlocker.NONE,
-        ApplyResult.SUCCESS,
-        draining,
-        isEdit ? Source.EDIT : Source.SAME_SPEC,
-        Writes.ALL_OBJECTS);
+    var applied = supervisor.appliedSpec(resource);
+    var decision =
+        supervisor.parts().continuity().judge(resource, wanted, runningStages.get(), applied);
+    return switch (decision) {
+      case Accept accept ->
+          new Target(
+              warned(latest, draining.pipeline(), accept.warnings()),
+              ReconcileBlocker.NONE,
+              ApplyResult.SUCCESS,
+              draining,
+              applied.filter(spec -> spec.isCurrentIn(resource)).isEmpty()
+                  ? Source.EDIT
+                  : Source.SAME_SPEC,
+              Writes.ALL_OBJECTS,
+              decision);
+      case Pending(var reason) -> earlierAfter(ApplyResult.transientFailure(reason));
+      case Wait(var blocker) when blocker.kind() != ReconcileBlocker.Kind.CONFLICT ->
+          earlier(latest, blocker, ApplyResult.SUCCESS, decision);
+      case Wait(var blocker) -> withdrawn(earlier(latest, blocker, ApplyResult.SUCCESS, decision));
+      case Refuse(var problems) -> {
+        var refused = SpecResolution.invalid(problemsOf(problems), resolved.specWarnings());
+        yield withdrawn(earlier(refused, ReconcileBlocker.NONE, ApplyResult.SUCCESS, decision));
+      }
+    };
+  }
+
+  /** Releases the names that only the refused spec has claimed. */
+  private Target withdrawn(Target earlier) {
+    var restored = Optional.ofNullable(earlier.draining()).map(DrainPlanner.Result::pipeline);
+    conflicts.withdraw(resource, supervisor.running().or(() -> restored));
+    return earlier;
+  }
+
+  private static SpecResolution warned(SpecResolution spec, Pipeline pipeline, List<String> more) {
+    return SpecResolution.of(
+        pipeline, Stream.concat(spec.specWarnings().stream(), problemsOf(more).stream()).toList());
   }
 
   private static List<SpecProblem> problemsOf(List<String> texts) {
@@ -164,44 +182,19 @@ record Reconciliation(
   }
 
   private DrainPlanner.Result withDraining(Pipeline pipeline) {
-    return DrainPlanner.plan(pipeline, annotations(), snapshot.objects(), before.drain());
-  }
-
-  /**
-   * Why the spec could consume another pipeline's records; empty if it cannot.
-   *
-   * @throws ClaimUndecidedException while the check has just begun
-   */
-  private Optional<ReconcileBlocker> foreignRecords(Pipeline pipeline) {
-    var running =
-        supervisor.running().or(() -> earlierPipeline().map(DrainPlanner.Result::pipeline));
-    var topics = NewIntermediateTopics.of(pipeline, running, annotations());
-    var check = supervisor.parts().intermediateTopics();
-    var answer = check.ask(pipeline, topics);
-    if (answer.failure() != null) {
-      var waited = check.waited();
-      if (waited.compareTo(USUAL_CHECK_TIME) < 0) {
-        throw new ClaimUndecidedException(answer.failure());
-      }
-      var kind =
-          waited.compareTo(KAFKA_START_TIME) < 0
-              ? ReconcileBlocker.Kind.AWAITING_KAFKA
-              : ReconcileBlocker.Kind.TOPIC_CHECK_FAILED;
-      return Optional.of(new ReconcileBlocker(kind, answer.failure()));
-    }
-    var refusal = Optional.ofNullable(answer.refusal());
-    refusal.ifPresent(any -> conflicts.withdraw(resource, running));
-    return refusal.map(text -> new ReconcileBlocker(ReconcileBlocker.Kind.CONFLICT, text));
+    var checked = new SqlGroupChecks(runningStages.get(), annotations()).addTo(pipeline);
+    return DrainPlanner.plan(checked, annotations(), snapshot.objects(), before.drain());
   }
 
   private Target earlierAfter(ApplyResult failure) {
-    return earlier(valid, ReconcileBlocker.NONE, failure);
+    return earlier(valid, ReconcileBlocker.NONE, failure, null);
   }
 
-  private Target earlier(SpecResolution latest, ReconcileBlocker blocker, ApplyResult result) {
+  private Target earlier(
+      SpecResolution latest, ReconcileBlocker blocker, ApplyResult result, Decision decision) {
     var running = earlierPipeline().orElse(null);
     if (annotations().isPaused()) {
-      return new Target(latest, PAUSED, result, running, Source.PAUSED, Writes.NOTHING);
+      return new Target(latest, PAUSED, result, running, Source.PAUSED, Writes.NOTHING, decision);
     }
     var mayWrite = result.isSuccess() && supervisor.appliedSpec(resource).isPresent();
     return new Target(
@@ -210,7 +203,8 @@ record Reconciliation(
         result,
         running,
         Source.EARLIER_SPEC,
-        mayWrite ? Writes.PLANS_ONLY : Writes.NOTHING);
+        mayWrite ? Writes.PLANS_ONLY : Writes.NOTHING,
+        decision);
   }
 
   private PipelineAnnotations annotations() {
@@ -290,14 +284,13 @@ record Reconciliation(
   private Reconciled resultOf(Target target, PipelinePlan plan, ApplyResult result) {
     var applied = supervisor.appliedSpec(resource).orElse(null);
     var running = Optional.ofNullable(target.draining());
-    if (target.writes() == Writes.ALL_OBJECTS) {
+    if (target.decision() instanceof Accept accept) {
       if (result.isSuccess()
           || result.hasChangedWorkers()
           || applied == null
           || applied.isCurrentIn(resource)) {
-        applied = AppliedSpec.of(resource);
+        applied = AppliedSpec.of(resource, accept.usedConfirmations());
         resolver.onApplied(supervisor.key());
-        supervisor.parts().intermediateTopics().forget();
       } else {
         running = earlierPipeline();
       }
@@ -320,7 +313,7 @@ record Reconciliation(
             target.blocker(),
             gracePeriod.next(resource, target.latest(), snapshot.now()));
     var drain = running.map(DrainPlanner.Result::drain).orElse(Drain.NONE);
-    return new Reconciled(outcome, new Decisions(plan, drain));
+    return new Reconciled(outcome, new Decisions(plan, drain), target.decision() instanceof Refuse);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.hamstring.operator.controller;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.resources.ManagedPipelines;
+import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.statuspage.PipelineView;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The supervisors of all pipelines. A recreated pipeline gets a new one. */
 public final class Supervisors {
@@ -73,6 +75,10 @@ public final class Supervisors {
     pipelines.forEach(
         (key, known) -> known.supervisor().state().ifPresent(state -> states.put(key, state)));
     return states;
+  }
+
+  Stream<Pipeline> runningPipelines() {
+    return pipelines.values().stream().flatMap(known -> known.supervisor().running().stream());
   }
 
   /** The latest takeovers in a pipeline, the oldest first. */

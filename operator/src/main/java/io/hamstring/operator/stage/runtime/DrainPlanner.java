@@ -112,7 +112,7 @@ public final class DrainPlanner {
   }
 
   /** The stages that have a Deployment although the spec no longer has them. */
-  static List<PipelineStage> removedStages(Pipeline pipeline, PipelineObjects objects) {
+  private static List<PipelineStage> removedStages(Pipeline pipeline, PipelineObjects objects) {
     var current = pipeline.stages().stream().map(PipelineStage::objectName).toList();
     return objects.deployments().stream()
         .filter(deployment -> !current.contains(deployment.getMetadata().getName()))

@@ -22,8 +22,13 @@ public record PipelineSnapshot(
     windows = Map.copyOf(windows);
   }
 
-  Optional<ObservationWindow> windowOf(String stage) {
+  public Optional<ObservationWindow> windowOf(String stage) {
     return Optional.ofNullable(windows.get(stage));
+  }
+
+  /** Whether a worker of the stage may ever have been ready. */
+  public boolean hasHadWorkers(String stage) {
+    return configMapOf(stage).hasHadWorkers();
   }
 
   Optional<StageDeployment> deploymentOf(String stage) {
