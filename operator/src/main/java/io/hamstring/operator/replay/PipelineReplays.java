@@ -194,6 +194,7 @@ public final class PipelineReplays {
     }
     var step =
         new ReplayStep(
+            pipeline,
             stage,
             environment.workersOf(pipeline, stage),
             unfinishedRollout,

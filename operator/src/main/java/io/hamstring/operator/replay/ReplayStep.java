@@ -3,6 +3,7 @@ package io.hamstring.operator.replay;
 import static java.util.stream.Collectors.toMap;
 
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.telemetry.GroupHistory;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param history all replays of the pipeline, the oldest first
  */
 record ReplayStep(
+    Pipeline pipeline,
     PipelineStage stage,
     StageWorkers workers,
     Optional<String> unfinishedRollout,
@@ -122,6 +124,7 @@ record ReplayStep(
           request.action() == ReplayRequest.Action.FROM_DATABASE
               ? planner.resume(gapsFor(replay).resumeOffsets(planner.startedPartitions()), history)
               : planner.plan(request, workers.waiting(request.action()), history);
+      new RewindRetention(pipeline, stage).require(request, moves, group, now);
       var planned = new MissingOffsets(committed).counted(replay.with(request, moves), group);
       if (request.isDryRun()) {
         return planned.in(Replay.Phase.DRY_RUN, "would " + effectOf(planned, committed), now);

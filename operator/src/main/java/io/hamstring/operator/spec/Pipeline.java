@@ -15,6 +15,7 @@ import java.util.Set;
  *     none of its stages writes
  * @param stages in the order of the spec
  * @param labels of the objects that all stages share
+ * @param confirmations the entries of the {@code hamstring.io/new-group} annotation
  */
 public record Pipeline(
     PipelineIdentity identity,
@@ -29,7 +30,8 @@ public record Pipeline(
     FencingSettings fencing,
     Map<String, String> labels,
     Map<String, String> serviceAccountAnnotations,
-    List<ReplayRequest> replays) {
+    List<ReplayRequest> replays,
+    List<String> confirmations) {
 
   public Pipeline {
     topics = List.copyOf(topics);
@@ -81,7 +83,7 @@ public record Pipeline(
     }
   }
 
-  Pipeline removing(Set<String> members) {
+  Pipeline annotated(Set<String> membersToRemove, List<String> newGroups) {
     return new Pipeline(
         identity,
         suspend,
@@ -92,10 +94,12 @@ public record Pipeline(
         topics,
         stages,
         alerts,
-        new FencingSettings(fencing.enabled, fencing.unresponsiveAfter, fencing.lostNodes, members),
+        new FencingSettings(
+            fencing.enabled, fencing.unresponsiveAfter, fencing.lostNodes, membersToRemove),
         labels,
         serviceAccountAnnotations,
-        replays);
+        replays,
+        newGroups);
   }
 
   public Pipeline with(List<PipelineStage> others) {
@@ -116,7 +120,8 @@ public record Pipeline(
         fencing,
         labels,
         serviceAccountAnnotations,
-        replays);
+        replays,
+        confirmations);
   }
 
   /** The minimum number of partitions per topic; 0 without topics. */

@@ -124,7 +124,12 @@ public record PipelineAnnotations(Map<String, String> annotations) {
       stages.add(token == null ? stage : restarted(stage, token));
     }
     return SpecResolution.of(
-        specResolution.pipeline().get().with(stages).removing(membersToRemove()), warnings);
+        specResolution
+            .pipeline()
+            .get()
+            .with(stages)
+            .annotated(membersToRemove(), entries(NEW_GROUP)),
+        warnings);
   }
 
   private Map<String, String> tokens() {

@@ -231,7 +231,8 @@ public final class SpecResolver {
         spec.serviceAccount == null || spec.serviceAccount.annotations == null
             ? Map.of()
             : spec.serviceAccount.annotations,
-        replays);
+        replays,
+        List.of());
   }
 
   private PipelineStage stage(

@@ -206,6 +206,10 @@ public final class LocalRunMain implements Callable<Integer> {
     if (needsConfirmation && !terminal.orElseThrow().confirms("Continue anyway?")) {
       throw new RunFailedException(ExitStatus.USAGE, NOT_STARTED);
     }
+    // The operator would ask again.
+    options.confirmedGroups =
+        Stream.concat(options.confirmedGroups.stream(), objections.groupsToConfirm().stream())
+            .toList();
   }
 
   /** Starts a broker if {@code userKafka} is null. */

@@ -1,6 +1,8 @@
 package io.hamstring.cli.view;
 
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Replaces remedies in the operator's messages that apply to a cluster with their equivalents for a
@@ -21,6 +23,9 @@ public final class LocalRemedies {
           "; running workers continue with the last valid spec",
           "");
 
+  private static final Pattern NEW_GROUP =
+      Pattern.compile("the annotation hamstring\\.io/new-group=([^\\s;]+)");
+
   private LocalRemedies() {}
 
   public static String in(String message) {
@@ -28,6 +33,12 @@ public final class LocalRemedies {
     for (var replacement : REPLACEMENTS.entrySet()) {
       local = local.replace(replacement.getKey(), replacement.getValue());
     }
-    return local;
+    return NEW_GROUP
+        .matcher(local)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(
+                    "the option --confirm-group "
+                        + found.group(1).replace(",", " --confirm-group ")));
   }
 }
