@@ -51,10 +51,16 @@ public record Edit(
         : running.stream().filter(former -> !hasName(wanted.stages(), former.stage()));
   }
 
-  /** Whether the stage's group has never been allowed to start at the wanted address. */
+  /**
+   * Whether the stage's group has never been allowed to start at the wanted address. A used
+   * confirmation has allowed that, even if no worker has become ready since.
+   */
   boolean isNew(PipelineStage stage) {
+    var wasConfirmed =
+        confirmations.entriesOf(stage.group()).anyMatch(confirmations.used()::contains);
     return runningHere().stream()
-        .noneMatch(former -> former.hasStarted() && former.stage().group().equals(stage.group()));
+        .filter(former -> former.stage().group().equals(stage.group()))
+        .noneMatch(former -> wasConfirmed || former.hasStarted());
   }
 
   /** The stage's position in the spec, for messages. */

@@ -113,8 +113,7 @@ public final class VerifiedReader implements AutoCloseable {
     return new KafkaFacts(offsets, topics, retentions(existing.keySet()), now);
   }
 
-  /** Describes those of the topics that exist. */
-  public Map<String, TopicDescription> existing(Collection<String> topics) {
+  private Map<String, TopicDescription> existing(Collection<String> topics) {
     return readEach(
         "describe " + String.join(", ", topics),
         () -> admin.describeTopics(topics).topicNameValues(),

@@ -25,9 +25,6 @@ public interface StageGroup extends AutoCloseable {
   /** All partitions of these topics. */
   SortedMap<Partition, Log> logs(List<String> topics);
 
-  /** Whether the cluster has this topic. */
-  boolean hasTopic(String topic);
-
   /** The retention of the topics that exist, and whose settings the operator is allowed to read. */
   Map<String, TopicRetention> retentions(Collection<String> topics);
 

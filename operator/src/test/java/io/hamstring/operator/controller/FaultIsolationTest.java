@@ -72,7 +72,7 @@ class FaultIsolationTest {
   }
 
   private void apply(String name, String servers, int replicas, String more) {
-    api.apply(name, SPEC.formatted(servers, replicas, more));
+    api.applyConfirmed(name, SPEC.formatted(servers, replicas, more));
   }
 
   private void isApplied(String name, int replicas, Duration bound) {

@@ -87,7 +87,7 @@ class FeederEditsTest {
   @Test
   void aDrainingStageDoesNotWaitForAFeederThatWasRemovedWithIt() {
     var parse = stage("name: parse, inputs: {topics: [raw]}, outputs: {topics: [payments]}");
-    api.applyConfirmed("p", spec(ENRICH, FEED, parse), "enrich");
+    api.apply("p", spec(ENRICH, FEED, parse));
     EVENTUALLY.untilAsserted(() -> assertThat(feeders()).hasSize(1));
     var others = entries();
     others.remove(Feeder.ENTRY);

@@ -52,7 +52,10 @@ class ForbiddenNamespaceTest {
             """
             apiVersion: hamstring.io/v1alpha1
             kind: HamstringPipeline
-            metadata: {name: shut, namespace: %s}
+            metadata:
+              name: shut
+              namespace: %s
+              annotations: {hamstring.io/new-group: hamstring_%<s_shut_alerter}
             spec:
             %s\
             """

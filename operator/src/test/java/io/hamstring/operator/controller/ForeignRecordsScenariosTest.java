@@ -136,7 +136,7 @@ class ForeignRecordsScenariosTest {
 
   @Test
   void nothingStartsUntilKafkaHasResponded() {
-    api.apply(name, chain("").replace(broker.bootstrapServers(), "127.0.0.1:1"));
+    api.applyUnconfirmed(name, chain("").replace(broker.bootstrapServers(), "127.0.0.1:1"));
     EVENTUALLY.untilAsserted(() -> assertThat(api.condition(name, "Ready")).startsWith("False"));
     assertThat(api.deployment(name + "-parse")).isNull();
 

@@ -65,7 +65,7 @@ class KafkaClientsTest {
   }
 
   private static void apply(String name, int port, int replicas) {
-    api.apply(name, SPEC.formatted(port, replicas));
+    api.applyConfirmed(name, SPEC.formatted(port, replicas));
   }
 
   private static void isApplied(String name, int replicas) {

@@ -25,7 +25,7 @@ class LateKafkaTest {
   private static final ConditionFactory EVENTUALLY =
       await().atMost(Duration.ofSeconds(30)).ignoreExceptions();
 
-  private static final String PENDING_CHECK = "must check the new intermediate or monitoring";
+  private static final String PENDING_CHECK = "must check that the new consumer groups";
 
   private static final String FIRST =
       """

@@ -44,7 +44,7 @@ class LateListTest {
   @BeforeEach
   void removeStageAndStopOperator() {
     operator = HamstringOperator.start(api.client, MockApiServer.settings());
-    api.applyConfirmed("dns", FIRST_STAGE + LAST_STAGE, "last");
+    api.apply("dns", FIRST_STAGE + LAST_STAGE);
     awaitGeneration(1);
     api.apply("dns", FIRST_STAGE);
     awaitGeneration(2);

@@ -20,6 +20,8 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A Kubernetes API server in this JVM with the CRD of HamstringPipeline, but without controllers.
@@ -94,17 +99,41 @@ final class MockApiServer implements AutoCloseable {
         OptionalInt.of(0));
   }
 
+  /** If the address has no broker, new stages are confirmed, because they would wait for one. */
   void apply(String name, String spec) {
-    apply(name, spec, null);
+    if (spec.contains("'127.0.0.1:1'") || spec.contains("'kafka:9092'")) {
+      applyConfirmed(name, spec);
+    } else {
+      applyUnconfirmed(name, spec);
+    }
+  }
+
+  void applyUnconfirmed(String name, String spec) {
+    apply(resourceOf(name, spec), Set.of());
+  }
+
+  /** Confirms the stages of a new pipeline, or those that an edit adds without removing any. */
+  void applyConfirmed(String name, String spec) {
+    var resource = resourceOf(name, spec);
+    var before = find(name).map(MockApiServer::groupsByStage).orElse(Map.of());
+    var added = groupsByStage(resource);
+    var removesNone = added.keySet().containsAll(before.keySet());
+    added.keySet().removeIf(stage -> !removesNone || before.containsKey(stage));
+    apply(resource, added.values());
   }
 
   /** Creates a pipeline that starts although Kafka cannot confirm the input of {@code stage}. */
   void applyConfirmed(String name, String spec, String stage) {
-    var group = Incarnation.consumerGroup(NAMESPACE, name, stage);
-    apply(name, spec, Map.of(PipelineAnnotations.NEW_GROUP, group));
+    apply(resourceOf(name, spec), Set.of(Incarnation.consumerGroup(NAMESPACE, name, stage)));
   }
 
-  private void apply(String name, String spec, Map<String, String> annotations) {
+  private static Map<String, String> groupsByStage(HamstringPipeline resource) {
+    return SpecResolver.resolve(resource).pipeline().stream()
+        .flatMap(pipeline -> pipeline.stages().stream())
+        .collect(Collectors.toMap(PipelineStage::name, PipelineStage::group));
+  }
+
+  private HamstringPipeline resourceOf(String name, String spec) {
     var yaml =
         """
         apiVersion: hamstring.io/v1alpha1
@@ -114,8 +143,23 @@ final class MockApiServer implements AutoCloseable {
         %s\
         """
             .formatted(name, NAMESPACE, spec.indent(2));
-    var resource = client.getKubernetesSerialization().unmarshal(yaml, HamstringPipeline.class);
-    if (find(name).isPresent()) {
+    return client.getKubernetesSerialization().unmarshal(yaml, HamstringPipeline.class);
+  }
+
+  private void apply(HamstringPipeline resource, Collection<String> confirmed) {
+    var name = resource.getMetadata().getName();
+    var stored = find(name);
+    var present = stored.map(one -> one.getMetadata().getAnnotations()).orElse(Map.of());
+    var entries =
+        Stream.concat(
+            Stream.ofNullable(present.get(PipelineAnnotations.NEW_GROUP)), confirmed.stream());
+    var annotations =
+        Map.of(PipelineAnnotations.NEW_GROUP, entries.collect(Collectors.joining(",")));
+    if (stored.isPresent()) {
+      if (!confirmed.isEmpty()) {
+        var patch = Map.of("metadata", Map.of("annotations", annotations));
+        edit(name, client.getKubernetesSerialization().asJson(patch));
+      }
       // Without a resource version, because the operator can write the status at any time.
       client
           .resources(HamstringPipeline.class)
@@ -126,7 +170,7 @@ final class MockApiServer implements AutoCloseable {
               "[{\"op\":\"replace\",\"path\":\"/spec\",\"value\":%s}]"
                   .formatted(client.getKubernetesSerialization().asJson(resource.getSpec())));
     } else {
-      resource.getMetadata().setAnnotations(annotations);
+      resource.getMetadata().setAnnotations(confirmed.isEmpty() ? null : annotations);
       client.resource(resource).create();
     }
   }

@@ -362,7 +362,7 @@ class OperatorScenariosTest {
             "spec.stages[0].group",
             "set it to hamstring_security_" + name + "_first",
             "hamstring.io/new-group=hamstring_security_" + name + "_other",
-            "to start from spec.kafka.autoOffsetReset (earliest)");
+            "To start from spec.kafka.autoOffsetReset (earliest)");
     assertThat(api.deployment(name + "-first")).isNotNull();
   }
 

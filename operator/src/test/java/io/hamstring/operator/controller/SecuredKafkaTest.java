@@ -97,7 +97,7 @@ class SecuredKafkaTest {
 
   /** Applies a pipeline. In {@code security}, %1$s stands for the prefix of the test's Secrets. */
   private void apply(String pipeline, String servers, String security) {
-    api.apply(
+    api.applyConfirmed(
         pipeline,
         """
         kafka:

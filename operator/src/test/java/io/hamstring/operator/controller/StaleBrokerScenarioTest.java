@@ -217,7 +217,7 @@ class StaleBrokerScenarioTest {
     admin.createTopics(List.of(new NewTopic(changelog, 1, (short) 2))).all().get();
 
     startOperator(Route.STALE_LOOKUPS);
-    api.applyConfirmed("chain", GROWING_CHAIN.formatted(steering.bootstrapServers()), "count");
+    api.applyConfirmed("chain", GROWING_CHAIN.formatted(steering.bootstrapServers()));
 
     holdsAfterStaleRead(
         ApiKeys.OFFSET_FETCH, () -> assertThat(steering.partitionIncreases()).isZero());
@@ -268,7 +268,7 @@ class StaleBrokerScenarioTest {
   }
 
   private void apply(String name) {
-    api.apply(
+    api.applyConfirmed(
         name,
         """
         suspend: true

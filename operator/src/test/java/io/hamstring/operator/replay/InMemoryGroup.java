@@ -39,11 +39,6 @@ final class InMemoryGroup implements StageGroup {
   }
 
   @Override
-  public boolean hasTopic(String topic) {
-    return logs.containsKey(topic);
-  }
-
-  @Override
   public Map<String, TopicRetention> retentions(Collection<String> topics) {
     return retentions.stream()
         .filter(retention -> topics.contains(retention.topic()))

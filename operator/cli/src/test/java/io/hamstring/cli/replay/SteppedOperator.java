@@ -109,11 +109,6 @@ final class SteppedOperator implements PipelineReplays.Environment, StageGroup {
     return Map.of();
   }
 
-  @Override
-  public boolean hasTopic(String topic) {
-    return true;
-  }
-
   /** A record's offset is its time in seconds. */
   @Override
   public Map<Partition, Long> offsetsAt(Set<Partition> partitions, Instant time) {

@@ -89,11 +89,6 @@ public final class KafkaStageGroup implements StageGroup {
   }
 
   @Override
-  public boolean hasTopic(String topic) {
-    return kafka.existing(List.of(topic)).containsKey(topic);
-  }
-
-  @Override
   public Map<String, TopicRetention> retentions(Collection<String> topics) {
     return kafka.retentions(topics);
   }
