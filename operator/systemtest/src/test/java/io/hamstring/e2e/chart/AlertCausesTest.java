@@ -46,7 +46,7 @@ class AlertCausesTest {
       kind: HamstringPipeline
       metadata: {name: %s, namespace: default}
       spec:
-        kafka: {bootstrapServers: '127.0.0.1:%d', tls: {}, consumerConfig: {ssl.protocol: none}}
+        kafka: {bootstrapServers: '127.0.0.1:%d', autoOffsetReset: latest, tls: {}, consumerConfig: {ssl.protocol: none}}
         stages: [{name: alerter, type: alerter, inputs: {topics: [in]}, replicas: %d}]
         %s
       """;

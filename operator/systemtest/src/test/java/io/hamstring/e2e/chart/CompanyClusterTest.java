@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class CompanyClusterTest {
 
-  private static final String NO_KAFKA = "kafka: {bootstrapServers: '127.0.0.1:1'}\n";
+  private static final String NO_KAFKA =
+      "kafka: {bootstrapServers: '127.0.0.1:1', autoOffsetReset: latest}\n";
   private static final String ONE_STAGE =
       NO_KAFKA + "stages: [{name: a, type: alerter, inputs: {topics: [in]}, replicas: 2}]\n";
   private static final String ACCOUNT =

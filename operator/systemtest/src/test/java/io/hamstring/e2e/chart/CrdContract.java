@@ -100,7 +100,7 @@ abstract class CrdContract {
                     kind: HamstringPipeline
                     metadata: {name: dns, namespace: %s}
                     spec:
-                      kafka: {bootstrapServers: "127.0.0.1:1"}
+                      kafka: {bootstrapServers: "127.0.0.1:1", autoOffsetReset: latest}
                       stages:
                         - {name: alerter, type: alerter, inputs: {topics: [in]}, replicas: 2}
                     %s

@@ -37,7 +37,7 @@ class HelmWaitTest {
       kind: HamstringPipeline
       metadata: {name: '{{ .Release.Name }}'}
       spec:
-        kafka: {bootstrapServers: '127.0.0.1:%d'}
+        kafka: {bootstrapServers: '127.0.0.1:%d', autoOffsetReset: latest}
         template: {envFrom: [{secretRef: {name: '{{ .Release.Name }}'}}]}
         stages: [{name: alerter, type: alerter, inputs: {topics: [in]}, replicas: 0}]
       """;

@@ -176,7 +176,7 @@ class StoredResourcesTest {
         """
         metadata: {name: stored, namespace: default}
         spec:
-          kafka: {bootstrapServers: "127.0.0.1:%d"}
+          kafka: {bootstrapServers: "127.0.0.1:%d", autoOffsetReset: latest}
           stages: [{name: alerter, type: alerter, inputs: {topics: [in]}, replicas: 1}]
           %s
         """;

@@ -116,7 +116,7 @@ abstract class UpgradeContract {
         kind: HamstringPipeline
         metadata: {name: %s, namespace: %s}
         spec:
-          kafka: {bootstrapServers: "127.0.0.1:1"}
+          kafka: {bootstrapServers: "127.0.0.1:1", autoOffsetReset: latest}
           stages:
             - {name: alerter, type: alerter, inputs: {topics: [in]}, replicas: 2%s}
         """

@@ -188,7 +188,7 @@ class BrokenNeighboursTest {
     pipelines.pipeline("small").create("stage: {replicas: 0}");
     pipelines
         .pipeline("oauth")
-        .create(
+        .createConfirmed(
             """
             kafka:
               authentication:
@@ -199,14 +199,18 @@ class BrokenNeighboursTest {
             """
                 .formatted(tokenEndpoint()));
     var servers = "kafka: {bootstrapServers: '%s'}";
-    pipelines.pipeline("plaintext").create(servers.formatted(cluster.broker().bootstrapServers()));
+    pipelines
+        .pipeline("plaintext")
+        .createConfirmed(servers.formatted(cluster.broker().bootstrapServers()));
     pipelines
         .pipeline("http")
-        .create(servers.formatted(cluster.client().getMasterUrl().getAuthority()));
-    pipelines.pipeline("silent").create(servers.formatted("127.0.0.1:" + silent.getLocalPort()));
+        .createConfirmed(servers.formatted(cluster.client().getMasterUrl().getAuthority()));
+    pipelines
+        .pipeline("silent")
+        .createConfirmed(servers.formatted("127.0.0.1:" + silent.getLocalPort()));
     pipelines
         .pipeline("class")
-        .create(
+        .createConfirmed(
             "kafka: {consumerConfig: {sasl.oauthbearer.jwt.validator.class: %s}}"
                 .formatted("org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator"));
     pipelines

@@ -82,7 +82,8 @@ class ConditionScenariosTest {
   @BeforeAll
   static void createPipelines() throws Exception {
     scenarioCluster = ScenarioCluster.start(folder, new TimeScale(60));
-    disconnected = newPipeline("cutoff").create("kafka: {bootstrapServers: '127.0.0.1:1'}");
+    disconnected =
+        newPipeline("cutoff").createConfirmed("kafka: {bootstrapServers: '127.0.0.1:1'}");
     unavailable =
         newPipeline("unavailable")
             .create("stage: {config: {unavailable: the service on port 9000 returned status 500}}");
@@ -130,11 +131,11 @@ class ConditionScenariosTest {
             BrokerOptions.forTests(folder.resolve("strict"))
                 .with(BrokerSecurity.plain(Map.of("dns", PASSWORD))));
     unauthorized = newPipeline("unauthorized").setPassword("anything");
-    unauthorized.create(
+    unauthorized.createConfirmed(
         authenticatedKafka("authentication: " + authenticationWithSecret("unauthorized")));
     operatorUnauthorized = newPipeline("blind").setPassword("anything");
     newPipeline("known").setPassword(PASSWORD);
-    operatorUnauthorized.create(
+    operatorUnauthorized.createConfirmed(
         authenticatedKafka(
             "authentication: "
                 + authenticationWithSecret("known")

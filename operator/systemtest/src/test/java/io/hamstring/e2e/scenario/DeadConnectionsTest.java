@@ -91,7 +91,7 @@ class DeadConnectionsTest {
     pipeline.setAdditionalProperty(
         "spec",
         Map.of(
-            "kafka", Map.of("bootstrapServers", "127.0.0.1:1"),
+            "kafka", Map.of("bootstrapServers", "127.0.0.1:1", "autoOffsetReset", "latest"),
             "stages",
                 List.of(
                     Map.of(

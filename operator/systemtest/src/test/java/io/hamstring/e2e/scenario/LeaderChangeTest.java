@@ -91,7 +91,7 @@ class LeaderChangeTest {
             .getKubernetesSerialization()
             .unmarshal(
                 """
-                kafka: {bootstrapServers: '127.0.0.1:1'}
+                kafka: {bootstrapServers: '127.0.0.1:1', autoOffsetReset: latest}
                 stages: [{name: a, type: alerter, inputs: {topics: [in]}, replicas: 1}]
                 """,
                 Map.class));

@@ -82,11 +82,21 @@ record ScenarioPipeline(LocalCluster cluster, Admin admin, String name) {
 
   /** Creates the pipeline; {@code edits} are merged into the default spec. */
   ScenarioPipeline create(String... edits) {
+    return create(Map.of(), edits);
+  }
+
+  /** Creates a pipeline that starts although the operator cannot read from its Kafka cluster. */
+  ScenarioPipeline createConfirmed(String... edits) {
+    return create(Map.of("hamstring.io/new-group", group()), edits);
+  }
+
+  private ScenarioPipeline create(Map<String, String> annotations, String... edits) {
     var spec = client().getKubernetesSerialization().unmarshal(defaultSpec(), Map.class);
     var object = new GenericKubernetesResource();
     object.setApiVersion("hamstring.io/v1alpha1");
     object.setKind("HamstringPipeline");
     object.setMetadata(new ObjectMetaBuilder().withName(name).withNamespace(NAMESPACE).build());
+    object.getMetadata().setAnnotations(annotations);
     object.setAdditionalProperty("spec", spec);
     for (var edit : edits) {
       merge(object, edit);
