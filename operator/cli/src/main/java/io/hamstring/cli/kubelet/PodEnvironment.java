@@ -48,6 +48,10 @@ record PodEnvironment(JsonNode pod, KubernetesClient client, int sidecarPort) {
       entries(from).forEach((key, value) -> variables.put(prefix + key, text(value)));
     }
     for (var variable : container.getEnv()) {
+      if (variable.getName().equals(WorkerPodConstants.SIDECAR_PORT_VARIABLE)) {
+        variables.put(variable.getName(), Integer.toString(sidecarPort));
+        continue;
+      }
       var value =
           variable.getValueFrom() == null
               ? Optional.of(expandReferences(Objects.toString(variable.getValue(), ""), variables))

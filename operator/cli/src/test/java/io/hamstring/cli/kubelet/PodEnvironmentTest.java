@@ -29,6 +29,17 @@ class PodEnvironmentTest {
   }
 
   @Test
+  void aReferenceToTheSidecarPortIsTheAssignedPort() {
+    var pod = pod(true);
+    var reference = "$(" + WorkerPodConstants.SIDECAR_PORT_VARIABLE + ")";
+    pod.getSpec().getContainers().get(1).getEnv().add(new EnvVar("PORT", reference, null));
+    var environment = environment(pod);
+
+    assertThat(of(environment, pod, 1))
+        .containsEntry("PORT", Integer.toString(environment.sidecarPort()));
+  }
+
+  @Test
   void podWithoutASidecarHasNoSidecarPort() {
     var pod = pod(false);
 
