@@ -2,7 +2,6 @@ package io.hamstring.cli.runtime;
 
 import com.google.common.collect.Iterators;
 import io.hamstring.broker.RecordJson;
-import io.hamstring.cli.runtime.RunOptions.InputFormat;
 import io.hamstring.cli.traffic.CheckedLog;
 import io.hamstring.cli.traffic.LogFile;
 import io.hamstring.cli.view.ShellWord;

@@ -86,14 +86,6 @@ public final class RunOptions {
 
   private boolean generatesTraffic;
 
-  /** What a line of the input file is. */
-  enum InputFormat {
-    /** The value of a record. */
-    LINES,
-    /** A record in JSON, with key, value and headers. */
-    RECORDS
-  }
-
   /** Parses a duration such as {@code 90s}. */
   public static final class DurationConverter implements ITypeConverter<Duration> {
     @Override

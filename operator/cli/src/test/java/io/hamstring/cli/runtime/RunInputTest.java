@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hamstring.cli.runtime.RunInput.CheckedFile;
-import io.hamstring.cli.runtime.RunOptions.InputFormat;
 import io.hamstring.cli.traffic.CheckedLog;
 import java.io.IOException;
 import java.nio.file.Files;
