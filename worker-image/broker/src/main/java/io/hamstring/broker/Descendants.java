@@ -1,8 +1,9 @@
 package io.hamstring.broker;
 
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,6 +14,14 @@ import java.util.concurrent.TimeUnit;
 final class Descendants {
 
   private static final long SCAN_INTERVAL_SECONDS = 1;
+
+  /**
+   * A scan reads the state of every process, which can take seconds on a busy machine. It must not
+   * use the common pool, whose only thread on two cores also delivers all HTTP responses.
+   */
+  private static final ScheduledExecutorService SCANNER =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("descendant-scanner").factory());
 
   private final ProcessHandle root;
   private final Set<ProcessHandle> known = new CopyOnWriteArraySet<>();
@@ -28,8 +37,7 @@ final class Descendants {
   void scanUntilExit() {
     if (root.isAlive()) {
       scan();
-      CompletableFuture.delayedExecutor(SCAN_INTERVAL_SECONDS, TimeUnit.SECONDS)
-          .execute(this::scanUntilExit);
+      SCANNER.schedule(this::scanUntilExit, SCAN_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
   }
 
