@@ -6,6 +6,7 @@ The function is invoked once per record or once per batch. To upgrade this file,
 
 from __future__ import annotations
 
+import contextvars
 import csv
 import errno
 import http.client
@@ -13,8 +14,10 @@ import inspect
 import json
 import marshal
 import math
+import mmap
 import os
 import re
+import secrets
 import signal
 import socket
 import struct
@@ -28,13 +31,13 @@ from copy import deepcopy
 from contextlib import ContextDecorator, contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from decimal import Decimal
-from functools import lru_cache
+from decimal import Decimal, getcontext, setcontext
+from functools import lru_cache, partial
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, NoReturn, Optional, Union
-from urllib.parse import urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 TextOrBytes = Union[str, bytes, None]
 Headers = Union[Mapping[str, TextOrBytes], Iterable[tuple[str, TextOrBytes]]]
@@ -131,7 +134,7 @@ class Output:
 
     An Output is valid only until the stage function returns. If it is used later, the result is lost and an error is
     logged on the first occurrence. RuntimeError is also raised, unless the calling thread is inside another invocation
-    of the stage function.
+    of the stage function. In a child process, an Output raises Unavailable.
     """
 
     def __init__(self, source: Record | None = None, has_topics: bool = True) -> None:
@@ -141,6 +144,7 @@ class Output:
         self._sent: list[tuple[str | None, TextOrBytes, bytes | None, int | None, int | None, Sequence[Header]]] = []
         self._state: tuple[bytes | None, str | None, float] | None = None  # value, TTL string, TTL in milliseconds
         self._has_succeeded = False  # whether the function has returned without a failure or a rejection
+        self._pid = _pid
 
     def send(
         self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = (), timestamp: Time = None,
@@ -166,8 +170,8 @@ class Output:
         millis = None if timestamp is None else _millis(timestamp)
         number = None if partition is None else _partition(partition)
         self._sent.append((to, key, _encode(value), number, millis, _header_list(headers) if headers else ()))
-        if self._has_succeeded:  # checked after the append to avoid a race with building the response
-            _LOSSES.report("send a record")
+        if self._has_succeeded or self._pid != _pid:  # after the append, to avoid a race with building the response
+            self._report_loss("send a record")
 
     def send_text(
         self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = (), timestamp: Time = None,
@@ -184,14 +188,22 @@ class Output:
         """
         duration, millis = (None, math.inf) if time_to_live is None else _duration(time_to_live)
         self._state = (_encode(value), duration, millis)
-        if self._has_succeeded:
-            _LOSSES.report("change the state")
+        if self._has_succeeded or self._pid != _pid:
+            self._report_loss("change the state")
 
     def reject(self, reason: str) -> None:
         """Sends the input record to the dead-letter topic, and discards its outputs and state update."""
         self.rejection = reason
-        if self._has_succeeded:
-            _LOSSES.report("reject a record")
+        if self._has_succeeded or self._pid != _pid:
+            self._report_loss("reject a record")
+
+    def _report_loss(self, action: str) -> None:
+        if self._pid != _pid:
+            raise Unavailable(
+                f"the stage tried to {action} in a child process, where the result would be lost; return the result"
+                " to the stage function, and use the Output there"
+            )
+        _LOSSES.report(action)
 
     def _checked(self) -> Output:
         """Raises AssertionError when a test reads this output after a result has been lost."""
@@ -241,23 +253,29 @@ class Output:
 
 
 class LookupTable:
-    """The latest value per key of a topic. Thread-safe, and readable only while the stage function runs.
+    """The latest value per key of a topic. Readable only while the stage function runs.
 
-    A key is a str or bytes. Each method returns None if the table has no row for the key.
+    Any thread or child process can read it. A key is a str or bytes. Each method returns None if the table has no row
+    for the key.
     """
 
     def __init__(self, name: str) -> None:
         self.name = name
-        self._rows: _RowCache | None = None
+        self._rows: _RowCache | None = None  # None in a child process, which cannot know when a row changes
+
+    def __reduce__(self) -> tuple[Callable[[str], LookupTable], tuple[str]]:
+        """A table that is passed to a child process takes no rows with it."""
+        return _table_named, (self.name,)
 
     def get_bytes(self, key: TextOrBytes) -> bytes | None:
         rows = self._rows
-        if rows is None:
-            raise _WrongSetting(
-                f"the stage has no lookup table named {self.name!r}; add it to the stage's lookupTables, and read it"
-                " only while processing records. In a test, pass its rows to run_record"
-            )
-        return None if key is None else rows[key if type(key) is str else _bytes_of(key, "a key")]
+        if rows is not None:
+            return None if key is None else rows[key if type(key) is str else _bytes_of(key, "a key")]
+        read = _TABLES._reader_in_child(self.name)
+        if read is None:
+            raise _missing_table(self.name)
+        data = _bytes_of(key, "a key")
+        return None if data is None else read(data)
 
     def get(self, key: TextOrBytes) -> Any:
         """Returns the row decoded like Record.value: parsed if it is JSON, otherwise bytes."""
@@ -269,6 +287,13 @@ class LookupTable:
             return None if value is None else value.decode()
         except UnicodeDecodeError:  # not the record's fault, so it must not look like a data error
             raise Unavailable(f"a row of the table {self.name} is not UTF-8; correct it, or use get_bytes") from None
+
+
+def _missing_table(name: str) -> _WrongSetting:
+    return _WrongSetting(
+        f"the stage has no lookup table named {name!r}; add it to the stage's lookupTables, and read it"
+        " only while processing records. In a test, pass its rows to run_record"
+    )
 
 
 class _RowCache(dict[TextOrBytes, Optional[bytes]]):
@@ -292,7 +317,7 @@ class _RowCache(dict[TextOrBytes, Optional[bytes]]):
 
 
 class _RowReader(threading.local):
-    """Reads a table's rows from the worker, over one connection per thread."""
+    """Reads a table's rows over one connection per thread: from the worker, or in a child process from the sidecar."""
 
     def __init__(self, name: str, url: str) -> None:
         self.url = url
@@ -310,6 +335,10 @@ class _RowReader(threading.local):
                 value = response.read()
                 if response.status in (200, 204):
                     return value if response.status == 200 else None
+                if response.getheader("Hamstring-Code"):
+                    raise _missing_table(self._name)
+                if response.getheader("Hamstring-Features") and value:  # the sidecar explains its own failure
+                    raise Unavailable(value.decode())
                 problem = f"status {response.status}"
             except (OSError, http.client.HTTPException) as failure:
                 self._connection.close()
@@ -323,6 +352,7 @@ class _Tables:
     def __init__(self) -> None:
         self._tables: dict[str, LookupTable] = {}
         self._readers: dict[str, _RowReader] = {}
+        self._test_readers: dict[str, Callable[[bytes], bytes | None]] = {}
 
     def __getitem__(self, name: str) -> LookupTable:
         return self._tables.get(name) or self._tables.setdefault(name, LookupTable(name))
@@ -337,23 +367,83 @@ class _Tables:
                     reader = self._readers[name] = _RowReader(name, address["url"])
                 table._rows = _RowCache(address["version"], reader, _CACHE_BYTES // len(addresses))
 
+    def _reader_in_child(self, name: str) -> Callable[[bytes], bytes | None] | None:
+        """Returns how a child process reads a table, or None if this process is not a child of a stage."""
+        if name in self._test_readers:
+            return self._test_readers[name]
+        port = os.environ.get("HAMSTRING_SIDECAR_PORT")
+        if port is None or _ROWS_PATH.startswith(f"/{_pid}/"):
+            return None
+        if name not in self._readers:
+            self._readers[name] = _RowReader(name, f"http://127.0.0.1:{port}{_ROWS_PATH}{quote(name)}")
+        return self._readers[name]
+
+    def _row_for_child(self, name: str, key: bytes) -> tuple[int, bytes | str, str | None]:
+        rows = self[name]._rows
+        if rows is None:
+            return 503, "", "wrong-setting"
+        try:
+            value = rows[key]
+        except Unavailable as outage:
+            return 503, str(outage), None
+        return (204, b"", None) if value is None else (200, value, None)
+
+    def _forget(self) -> None:
+        """Drops what a forked process has inherited: rows that become stale, and its parent's connections."""
+        self._readers.clear()
+        for table in self._tables.values():
+            table._rows = None
+
     @contextmanager
     def _with_rows(self, given: TestTables) -> Iterator[None]:
         before = {name: self[name]._rows for name in given or {}}
-        for name, rows in (given or {}).items():
-            encoded = {
-                _bytes_of(key, "a key"): row.encode() if isinstance(row, str) else _encode(row)
-                for key, row in rows.items()
-            }
-            self[name]._rows = _RowCache("", encoded.get, _CACHE_BYTES)
+        readers_before = self._test_readers
+        has_ended = mmap.mmap(-1, 1)  # shared with forked processes, which can outlive the test
+
+        def read(rows: dict[bytes | None, bytes | None], key: bytes) -> bytes | None:
+            if has_ended[0]:
+                raise Unavailable("this child process has the rows of an earlier test; start a new pool in each test")
+            return rows.get(key)
+
+        self._test_readers = dict(readers_before)
         try:
+            for name, rows in (given or {}).items():
+                encoded = {
+                    _bytes_of(key, "a key"): row.encode() if isinstance(row, str) else _encode(row)
+                    for key, row in rows.items()
+                }
+                self._test_readers[name] = partial(read, encoded)
+                self[name]._rows = _RowCache("", encoded.get, _CACHE_BYTES)
             yield
         finally:
+            has_ended[0] = 1
+            self._test_readers = readers_before
             for name, earlier in before.items():
                 self[name]._rows = earlier
 
 
+def _table_named(name: str) -> LookupTable:
+    return _TABLES[name]
+
+
+def _after_fork() -> None:
+    global _pid
+    _pid = os.getpid()
+    _TABLES._forget()
+    if signal.getsignal(signal.SIGTERM) is _exit:  # a pool terminates its processes with SIGTERM, and then waits
+        signal.signal(signal.SIGTERM, signal.SIG_DFL)
+
+
+def _exit(*_: object) -> NoReturn:
+    sys.exit(0)
+
+
 tables = _TABLES = _Tables()
+_pid = os.getpid()
+# The path under which the sidecar serves rows to its child processes. Only they inherit the secret in it.
+_ROWS_PATH = os.environ.setdefault("HAMSTRING_SIDECAR_ROWS_PATH", f"/{_pid}/{secrets.token_hex(16)}/")
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_after_fork)
 
 
 class _InCall(threading.local, ContextDecorator):
@@ -485,15 +575,25 @@ def _require_finished(returned: object) -> None:
 
 
 def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
+    at_startup = contextvars.copy_context()  # includes the decimal context; a new thread would start with none
+
     class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"  # one connection for all requests
         disable_nagle_algorithm = True
+
+        def handle(self) -> None:
+            context = at_startup.copy()
+            context.run(lambda: setcontext(getcontext().copy()))  # it is mutable, so threads must not share it
+            context.run(super().handle)
 
         def do_GET(self) -> None:
             self.reply(200 if self.path == "/ready" else 404, "")
 
         def do_POST(self) -> None:
             body = self.rfile.read(int(self.headers["Content-Length"]))
+            if self.path.startswith(_ROWS_PATH):
+                self.reply(*_TABLES._row_for_child(unquote(self.path.removeprefix(_ROWS_PATH)), body))
+                return
             try:
                 response = respond(json.loads(body))
             except Exception as failure:  # for example, a non-string destination; the worker isolates the record
@@ -507,8 +607,8 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
             else:
                 self.reply(*response)
 
-        def reply(self, status: int, text: str, code: str | None = None) -> None:
-            body = text.encode(errors="replace")
+        def reply(self, status: int, content: str | bytes, code: str | None = None) -> None:
+            body = content.encode(errors="replace") if isinstance(content, str) else content
             try:
                 self.send_response(status)
                 self.send_header("Hamstring-Features", "base64, repeated-keys, stop")
@@ -528,7 +628,7 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
         daemon_threads = True
         request_queue_size = 1024  # parallelRecords causes many simultaneous connection attempts
 
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # PID 1 ignores SIGTERM by default
+    signal.signal(signal.SIGTERM, _exit)  # PID 1 ignores SIGTERM by default
     Server(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Handler).serve_forever()
 
 
@@ -980,9 +1080,9 @@ def _json_encoder() -> Callable[[Any, int], Iterable[str]]:
     plain = json.JSONEncoder(separators=(",", ":"), allow_nan=False, default=_serializable)
     internals: Any = json.encoder
     try:
-        quote = internals.encode_basestring_ascii
+        escape = internals.encode_basestring_ascii
         make: Callable[..., Callable[[Any, int], Iterable[str]]] = internals.c_make_encoder
-        return make(None, plain.default, quote, None, ":", ",", False, False, False)
+        return make(None, plain.default, escape, None, ":", ",", False, False, False)
     except (AttributeError, TypeError):  # another implementation of Python
         return lambda value, _: plain.iterencode(value)
 
