@@ -1,15 +1,23 @@
 // A stateful stage that drops a record if its value equals the previous value of the same key.
 const { createHash } = require('node:crypto');
 const { createServer } = require('node:http');
-const { json } = require('node:stream/consumers');
+const { text } = require('node:stream/consumers');
 
 const TTL_HOURS = 24;
+
+// JSON.parse rounds long numbers, such as 64-bit IDs. Keep those as raw JSON, which JSON.stringify writes unchanged.
+function parse(json) {
+  return JSON.parse(json, (_, value, { source }) => {
+    const mayBeRounded = typeof value === 'number' && (source.length > 15 || /e/i.test(source));
+    return mayBeRounded && String(value) !== source ? JSON.rawJSON(source) : value;
+  });
+}
 
 function deduplicate({ requestId, records }) {
   const result = { requestId, outputs: [], drops: [], rejections: [], states: [] };
   // stateBase64 is the state before the request, so keep the changes of earlier records until the response.
   const changes = new Map();
-  for (const { id, timestamp, key, keyBase64, valueBase64, stateBase64 } of records) {
+  for (const { id, timestamp, key, keyBase64, value, valueBase64, stateBase64 } of records) {
     // A UTF-8 key arrives in key, and a binary key in keyBase64. Copy both: JSON omits the undefined one.
     const output = { key, keyBase64, sources: [id] };
     const changeKey = keyBase64 ?? `text:${key}`;
@@ -19,17 +27,19 @@ function deduplicate({ requestId, records }) {
     } else if (timestamp >= state.expiresAt) {
       // Only the worker decides whether state has expired. It sends the remaining records again.
       return { ...result, stop: { id } };
-    } else if (valueBase64 === undefined) {
+    } else if (valueBase64 === undefined && (value ?? null) === null) {
       // Forward the tombstone, and delete the state.
       result.outputs.push({ ...output, value: null });
       result.states.push({ id, value: null });
       changes.set(changeKey, { digest: null, expiresAt: Infinity });
     } else {
-      const digest = createHash('sha256').update(Buffer.from(valueBase64, 'base64')).digest('base64');
+      // Unless config.sidecar.values is base64, a JSON value arrives parsed in value.
+      const content = valueBase64 === undefined ? JSON.stringify(value) : Buffer.from(valueBase64, 'base64');
+      const digest = createHash('sha256').update(content).digest('base64');
       if (digest === state.digest) {
         result.drops.push({ id, rule: 'unchanged' });
       } else {
-        result.outputs.push({ ...output, valueBase64 });
+        result.outputs.push({ ...output, value, valueBase64 });
         result.states.push({ id, valueBase64: digest, timeToLive: `${TTL_HOURS}h` });
         changes.set(changeKey, { digest, expiresAt: timestamp + TTL_HOURS * 3_600_000 });
       }
@@ -46,13 +56,7 @@ const server = createServer(async (request, response) => {
     return;
   }
   try {
-    const batch = await json(request);
-    // Base64 preserves the exact bytes, whereas JSON.parse rounds integers above 2^53.
-    if (batch.records.some((record) => (record.value ?? null) !== null)) {
-      response.writeHead(503, { 'Hamstring-Code': 'wrong-setting' }).end('set config.sidecar.values to base64');
-    } else {
-      response.end(JSON.stringify(deduplicate(batch)));
-    }
+    response.end(JSON.stringify(deduplicate(parse(await text(request)))));
   } catch (error) {
     console.error(error);
     response.writeHead(500).end(String(error));

@@ -5,17 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.ChildProcess;
+import io.hamstring.broker.ServerProcess;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.StateSnapshot;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +27,18 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the Node.js sample on records whose keys repeat within a request. */
+/** Runs the Node.js sample and the manual's Node.js recipe. */
 @Tag("slow")
 class NodeSampleTest {
 
   private static final Partition PARTITION = new Partition("readings", 0);
   private static final long HOUR = Duration.ofHours(1).toMillis();
 
+  private static int samplePort;
   private static ChildProcess node;
   private static StatefulSidecarProcessor stage;
 
@@ -52,18 +58,24 @@ class NodeSampleTest {
 
   @BeforeAll
   static void start() throws IOException {
-    int port;
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    var command = new ProcessBuilder("node", "../../samples/node-sidecar/deduplicate.js");
+    samplePort = ServerProcess.freePorts(1)[0];
+    node = startNode(samplePort, "../../samples/node-sidecar/deduplicate.js");
+    stage =
+        new StatefulSidecarProcessor(
+            connect(Map.of("port", samplePort, "state", true, "values", "base64")));
+  }
+
+  private static ChildProcess startNode(int port, String script) throws IOException {
+    var command = new ProcessBuilder("node", script);
     command.environment().put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, String.valueOf(port));
-    node = ChildProcess.start(command);
-    var settings =
-        SidecarSettings.of(
-            Map.of(SidecarSettings.KEY, Map.of("port", port, "state", true, "values", "base64")));
-    stage = new StatefulSidecarProcessor(new SidecarProcessor(settings, "x", List.of("out")));
-    await().atMost(Duration.ofSeconds(60)).until(() -> stage.unreadyReason().isEmpty());
+    return ChildProcess.start(command);
+  }
+
+  private static SidecarProcessor connect(Map<String, Object> config) {
+    var settings = SidecarSettings.of(Map.of(SidecarSettings.KEY, config));
+    var processor = new SidecarProcessor(settings, "x", List.of("out"));
+    await().atMost(Duration.ofSeconds(60)).until(() -> processor.unreadyReason().isEmpty());
+    return processor;
   }
 
   @AfterAll
@@ -102,6 +114,50 @@ class NodeSampleTest {
     }
 
     assertThat(dropped(records, records.size())).isNotEmpty().isEqualTo(dropped(records, 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"json", "base64"})
+  void theSampleDistinguishesAndForwardsLongNumbers(String values) throws Exception {
+    var config = Map.<String, Object>of("port", samplePort, "state", true, "values", values);
+    try (var sample = new StatefulSidecarProcessor(connect(config))) {
+      assertUnchanged(sample.process(longNumbers(), StateSnapshot.EMPTY.open()).outputs());
+    }
+  }
+
+  @Test
+  void theManualsRecipeForwardsLongNumbers(@TempDir Path folder) throws Exception {
+    var page = Files.readString(Path.of("../../operator/docs/sidecar.md"));
+    var script = page.split("```js\n")[1].split("```")[0];
+    int port = ServerProcess.freePorts(1)[0];
+    var recipe = startNode(port, Files.writeString(folder.resolve("a.js"), script).toString());
+    try (var forwarder = connect(Map.of("port", port))) {
+      assertUnchanged(forwarder.process(longNumbers(), null).outputs());
+    } finally {
+      recipe.kill();
+    }
+  }
+
+  private static void assertUnchanged(List<OutputRecord> outputs) {
+    assertThat(outputs)
+        .extracting(OutputRecord::value)
+        .containsExactlyElementsOf(
+            longNumbers().records().stream().map(InputRecord::value).toList());
+  }
+
+  /** Consecutive 64-bit IDs, which JavaScript rounds to the same number, and other values. */
+  private static Batch longNumbers() {
+    var values = new ArrayList<String>();
+    for (long id = Long.MAX_VALUE - 100; id < Long.MAX_VALUE; id++) {
+      values.add("{\"id\":%d,\"parents\":[%d]}".formatted(id, -id));
+    }
+    values.addAll(List.of("9007199254740993", "[0.12345678901234567891]", "0", "null", "text"));
+    values.add(null);
+    var records = new ArrayList<InputRecord>();
+    for (var value : values) {
+      records.add(new Reading(records.size(), HOUR, bytes("meter"), bytes(value)));
+    }
+    return new Batch(PARTITION, records);
   }
 
   private static List<RecordWithoutOutput> dropped(List<InputRecord> records, int batchSize)
