@@ -102,7 +102,7 @@ public final class BrokerProcess extends ServerProcess {
   }
 
   /** The classes of this module and Kafka's jars, which the build copies next to them. */
-  private String classPath() throws IOException {
+  public String classPath() throws IOException {
     var classes = classes();
     if (options.kafkaJars() != null) {
       return classes + File.pathSeparator + options.kafkaJars().resolve("*");

@@ -3,6 +3,7 @@ package io.hamstring.cli.runtime;
 import io.hamstring.broker.ChildProcess;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,10 +20,14 @@ import org.slf4j.LoggerFactory;
  * Class data sharing (CDS) archives for the JVMs of a run, kept in the user's cache so that later
  * runs start faster. A run also works without them.
  *
+ * <p>A JVM can crash if it continues after dumping its classes. The run's JVMs therefore only list
+ * the classes that they load, and a separate JVM builds each archive from such a list.
+ *
  * @param folder the directory of the archives, which {@code bin/hamstring} chooses per CLI package
  *     and JDK; null to disable the archives
+ * @param run the directory of the current run, which contains the class lists
  */
-record ClassArchives(Path folder) {
+record ClassArchives(Path folder, Path run) {
 
   /** The archive name for the CLI process itself. {@code bin/hamstring} uses the same name. */
   static final String COMMAND = "command";
@@ -30,75 +36,124 @@ record ClassArchives(Path folder) {
   static final String WORKER = "worker";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClassArchives.class);
-  private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final List<String> RECORD_QUIETLY =
-      List.of(
-          "-XX:+RecordDynamicDumpInfo",
-          "-Xlog:disable",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-DisplayVMOutput");
+  private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+  private static final String LIST_SUFFIX = ".classlist";
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int MAX_OTHER_FOLDERS = 1;
 
-  static ClassArchives current() {
+  static ClassArchives of(Path run) {
     var folder = System.getProperty("hamstring.archives");
-    return new ClassArchives(
-        folder == null || !Files.isExecutable(JCMD) ? null : Path.of(folder).toAbsolutePath());
+    return new ClassArchives(folder == null ? null : Path.of(folder).toAbsolutePath(), run);
+  }
+
+  /**
+   * Moves this JVM's class list, which {@code bin/hamstring} has named, to the run's directory. The
+   * JVM keeps appending to the list, and a concurrent run can no longer overwrite it.
+   */
+  void adoptCommandList() {
+    if (isMissing(COMMAND)) {
+      var list = COMMAND + LIST_SUFFIX;
+      try {
+        Files.move(folder.resolve(list), run.resolve(list));
+      } catch (IOException failure) {
+        LOG.info("this run cannot cache the classes of the CLI: {}", failure.toString());
+      }
+    }
   }
 
   /**
    * The JVM options for using the archive with this name. If the archive does not exist yet, the
-   * options prepare the JVM to write it.
+   * options make the JVM list its classes.
    *
-   * @param mayWrite whether the JVM is allowed to write the archive; false if it loads the user's
-   *     classes or agents
+   * @param mayList false if the JVM loads the user's classes or agents
    */
-  List<String> jvmOptions(String name, boolean mayWrite) {
+  List<String> jvmOptions(String name, boolean mayList) {
     if (isMissing(name)) {
-      return mayWrite ? RECORD_QUIETLY : List.of();
+      // The JVM replaces %p with its process ID.
+      var list = run.resolve(name + "-%p" + LIST_SUFFIX);
+      return mayList ? List.of("-XX:DumpLoadedClassList=" + list) : List.of();
     }
     return folder == null
         ? List.of()
-        : List.of("-XX:SharedArchiveFile=" + file(name), "-Xlog:cds*=off");
-  }
-
-  boolean isMissing(String name) {
-    return folder != null && file(name).toFile().length() == 0;
+        : List.of("-XX:SharedArchiveFile=" + file(name), "-Xlog:cds*=off,aot*=off");
   }
 
   /**
-   * Makes running JVMs write their archives, in parallel.
+   * Builds, in parallel, each missing archive for which the run has a class list. After a failure,
+   * the next run tries again.
    *
-   * @param pids the process ID of the JVM for each archive name
+   * @param classPaths the class path of the JVM for each archive name
+   * @param announce called first if there is an archive to build
    */
-  void write(Map<String, Long> pids) {
+  void build(Map<String, String> classPaths, Runnable announce) {
     try {
+      var lists = new HashMap<String, Path>();
+      for (var name : classPaths.keySet()) {
+        if (isMissing(name)) {
+          longestList(name).ifPresent(list -> lists.put(name, list));
+        }
+      }
+      if (lists.isEmpty()) {
+        return;
+      }
       Files.createDirectories(folder);
       deleteOldFolders();
-      var commands = new HashMap<String, ChildProcess>();
-      for (var jvm : pids.entrySet()) {
-        commands.put(jvm.getKey(), startDump(jvm.getValue(), draft(jvm.getKey())));
+      announce.run();
+      var dumps = new HashMap<String, ChildProcess>();
+      for (var list : lists.entrySet()) {
+        var name = list.getKey();
+        dumps.put(name, startDump(name, list.getValue(), classPaths.get(name)));
       }
-      for (var command : commands.entrySet()) {
-        awaitAndInstall(command.getKey(), command.getValue());
+      for (var dump : dumps.entrySet()) {
+        awaitAndInstall(dump.getKey(), dump.getValue());
       }
     } catch (IOException failure) {
       LOG.warn("cannot write the class archives to {}", folder, failure);
     }
   }
 
-  private static ChildProcess startDump(long pid, Path file) throws IOException {
-    return ChildProcess.start(
-        new ProcessBuilder(
-                JCMD.toString(), Long.toString(pid), "VM.cds", "dynamic_dump", "\"" + file + "\"")
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+  private boolean isMissing(String name) {
+    return folder != null && file(name).toFile().length() == 0;
   }
 
-  /**
-   * Waits for a dump and moves it into place atomically, so that no JVM sees a partial archive.
-   * After a failure, the next run tries again.
-   */
+  private Optional<Path> longestList(String name) throws IOException {
+    try (var files = Files.list(run)) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith(name))
+          .filter(file -> file.toString().endsWith(LIST_SUFFIX))
+          .max(Comparator.comparingLong(file -> file.toFile().length()));
+    }
+  }
+
+  private ChildProcess startDump(String name, Path list, String classPath) throws IOException {
+    // The last line can be incomplete, and a class with a source is not on the class path.
+    var text = Files.readString(list, StandardCharsets.ISO_8859_1);
+    var classes =
+        text.substring(0, text.lastIndexOf('\n') + 1)
+            .lines()
+            .filter(line -> !line.contains(" source: "))
+            .toList();
+    var usable = Files.write(run.resolve(name + ".classes"), classes, StandardCharsets.ISO_8859_1);
+    var command =
+        new ProcessBuilder(
+            JAVA.toString(),
+            "-Xshare:dump",
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData",
+            // The JVMs that use the archive have the same module options.
+            "--enable-native-access=ALL-UNNAMED",
+            "-XX:SharedClassListFile=" + usable,
+            "-XX:SharedArchiveFile=" + draft(name),
+            "-cp",
+            classPath);
+    return ChildProcess.start(
+        command
+            .redirectErrorStream(true)
+            .redirectOutput(run.resolve(name + "-archive.log").toFile()));
+  }
+
+  /** Waits for a dump and moves it into place atomically, so that no JVM sees a partial archive. */
   private void awaitAndInstall(String name, ChildProcess dump) throws IOException {
     var draft = draft(name);
     try {

@@ -13,6 +13,7 @@ import io.hamstring.cli.apiserver.LocalApiServer;
 import io.hamstring.cli.kubelet.KubeletSettings;
 import io.hamstring.cli.kubelet.LocalKubelet;
 import io.hamstring.cli.validation.PipelineChecker;
+import io.hamstring.cli.watch.ApiRetries;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
 import io.hamstring.operator.controller.OperatorSettings;
@@ -120,9 +121,6 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Returns the command that runs a worker here, with {@code more} entries of the class path. */
   public static List<String> workerCommand(List<Path> more) throws IOException {
-    var classPath = new StringJoiner(File.pathSeparator);
-    WorkerClassPath.of(Installation.current().workerClassPath(), more)
-        .forEach(path -> classPath.add(path.toString()));
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xms32m",
@@ -134,8 +132,15 @@ public final class LocalCluster implements AutoCloseable {
         "--enable-native-access=ALL-UNNAMED",
         "-Dsun.misc.unsafe.memory.access=allow",
         "-cp",
-        classPath.toString(),
+        workerClassPath(more),
         "io.hamstring.worker.WorkerMain");
+  }
+
+  static String workerClassPath(List<Path> more) throws IOException {
+    var classPath = new StringJoiner(File.pathSeparator);
+    WorkerClassPath.of(Installation.current().workerClassPath(), more)
+        .forEach(path -> classPath.add(path.toString()));
+    return classPath.toString();
   }
 
   /** Starts a ClickHouse server that stops with the cluster. */
@@ -200,11 +205,9 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Creates an object from YAML or JSON, and its namespace if that is missing. */
   public void create(String namespace, String object) {
-    client
-        .resource(
-            new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-        .serverSideApply();
-    client.resource(object).inNamespace(namespace).serverSideApply();
+    var parent = new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build();
+    ApiRetries.call(client.resource(parent)::serverSideApply);
+    ApiRetries.call(client.resource(object).inNamespace(namespace)::serverSideApply);
   }
 
   /** Creates a Secret or ConfigMap. */
@@ -294,16 +297,15 @@ public final class LocalCluster implements AutoCloseable {
       options = options.with(setting.getKey(), setting.getValue());
     }
     var jvmOptions = new ArrayList<>(options.jvmOptions());
-    jvmOptions.addAll(ClassArchives.current().jvmOptions(ClassArchives.BROKER, true));
+    jvmOptions.addAll(ClassArchives.of(folder).jvmOptions(ClassArchives.BROKER, true));
     return BrokerProcess.start(options.withJvmOptions(jvmOptions));
   }
 
   /** Both clients load all of their types at the first use. The broker starts meanwhile. */
   private void loadClientClasses() {
-    client
-        .resource(
-            "{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"default\"}}")
-        .get();
+    var namespace =
+        "{\"apiVersion\": \"v1\", \"kind\": \"Namespace\", \"metadata\": {\"name\": \"default\"}}";
+    ApiRetries.call(client.resource(namespace)::get);
     ApiKeys.clientApis();
   }
 

@@ -6,6 +6,7 @@ import io.hamstring.cli.audit.AuditReport;
 import io.hamstring.cli.kubelet.KubeletSettings;
 import io.hamstring.cli.traffic.DnsTraffic;
 import io.hamstring.cli.userkafka.UserKafka;
+import io.hamstring.cli.validation.ConfigEntries;
 import io.hamstring.cli.view.ProgressDisplay;
 import io.hamstring.cli.view.ShellWord;
 import io.hamstring.cli.view.Terminal;
@@ -16,7 +17,6 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +47,7 @@ public final class LocalRunMain implements Callable<Integer> {
   private final PrintStream out;
   private final ProgressDisplay progressDisplay;
   @Mixin private RunOptions options;
+  private ReportFile page;
 
   private LocalRunMain(PrintStream out) {
     this.out = out;
@@ -220,72 +221,94 @@ public final class LocalRunMain implements Callable<Integer> {
       TableInput tables,
       UserKafka userKafka,
       RegistryRecords registry)
-      throws RunFailedException, InterruptedException, IOException {
+      throws RunFailedException, InterruptedException {
+    page = new ReportFile(folder, file);
+    LocalCluster cluster = null;
+    try {
+      var archives = ClassArchives.of(folder);
+      archives.adoptCommandList();
+      var entries = file.configEntries();
+      cluster = startCluster(folder, file, input, entries, archives);
+      Outcome outcome;
+      try {
+        outcome = runPipeline(cluster, file, input, tables, userKafka, registry, entries);
+      } finally {
+        cluster.close();
+      }
+      archives.build(
+          classPaths(cluster),
+          () -> progressDisplay.print("caching loaded classes to speed up future runs …"));
+      outcome.warnings().forEach(warning -> out.println("warning     " + warning));
+      out.println(outcome.report().summary());
+      return outcome.report().exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;
+    } catch (RunFailedException | IOException | RuntimeException | OutOfMemoryError e) {
+      if (e instanceof RuntimeException && cluster != null && cluster.isShuttingDown()) {
+        return ExitStatus.INTERRUPTED;
+      }
+      var failure = RunFailures.explain(e, folder);
+      page.writeFailure(failure.getMessage(), progressDisplay::print);
+      throw failure;
+    }
+  }
+
+  private record Outcome(AuditReport report, List<String> warnings) {}
+
+  private LocalCluster startCluster(
+      Path folder, PipelineFile file, RunInput input, ConfigEntries entries, ClassArchives archives)
+      throws IOException {
     progressDisplay.print(
         "starting    %sa Kubernetes API server and the operator …"
-            .formatted(userKafka == null ? "a Kafka broker, " : ""));
-    var entries = file.configEntries();
+            .formatted(options.kafka == null ? "a Kafka broker, " : ""));
     var security =
-        userKafka == null
+        options.kafka == null
             ? LocalKafkaSecurity.prepare(
                 file.resolve().access(), folder.resolve("certificates"), entries)
             : null;
     Files.createDirectories(folder.resolve("pods"));
     var worker = new ArrayList<>(LocalCluster.workerCommand(options.classPath));
-    worker.addAll(
-        1, ClassArchives.current().jvmOptions(ClassArchives.WORKER, hasPlainWorkers(file)));
+    worker.addAll(1, archives.jvmOptions(ClassArchives.WORKER, hasPlainWorkers(file)));
     var pods =
         KubeletSettings.of(folder.resolve("pods"), worker)
             .withImageFiles(options.pipeline.toAbsolutePath().getParent())
             .withEarlyProbes();
-    try (var cluster =
-        options.isShort(input.count())
-            ? LocalCluster.startForShortRun(folder, pods, security)
-            : LocalCluster.start(folder, pods, security, UnaryOperator.identity())) {
-      ClickHouseServer sink = null;
-      if (options.needsClickHouse(file)) {
-        var password = UUID.randomUUID().toString();
-        sink = cluster.startClickHouse(password);
-        entries.put(Source.secret(PipelineFile.CLICKHOUSE_SECRET), "password", password);
+    return options.isShort(input.count())
+        ? LocalCluster.startForShortRun(folder, pods, security)
+        : LocalCluster.start(folder, pods, security, UnaryOperator.identity());
+  }
+
+  private Outcome runPipeline(
+      LocalCluster cluster,
+      PipelineFile file,
+      RunInput input,
+      TableInput tables,
+      UserKafka userKafka,
+      RegistryRecords registry,
+      ConfigEntries entries)
+      throws RunFailedException, InterruptedException, IOException {
+    ClickHouseServer sink = null;
+    if (options.needsClickHouse(file)) {
+      var password = UUID.randomUUID().toString();
+      sink = cluster.startClickHouse(password);
+      entries.put(Source.secret(PipelineFile.CLICKHOUSE_SECRET), "password", password);
+    }
+    if (options.postgres != null) {
+      cluster.startDatabase(options.postgres);
+    }
+    cluster.database().ifPresent(local -> local.addSecret(entries));
+    try (var run =
+        new PipelineRun(options, cluster, file, progressDisplay, page, sink, userKafka)) {
+      printAddresses(cluster, file, run);
+      if (sink != null) {
+        out.println("clickhouse  " + sink.url() + ", database " + PipelineFile.DATABASE);
       }
-      if (options.postgres != null) {
-        cluster.startDatabase(options.postgres);
-      }
-      cluster.database().ifPresent(local -> local.addSecret(entries));
-      AuditReport report;
-      List<String> warnings;
-      try (var run = new PipelineRun(options, cluster, file, progressDisplay, sink, userKafka)) {
-        printAddresses(cluster, file, run);
-        if (sink != null) {
-          out.println("clickhouse  " + sink.url() + ", database " + PipelineFile.DATABASE);
-        }
-        cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
-        try {
-          tables.write(
-              run.asOperator(),
-              run.asWorker(),
-              userKafka == null || file.resolve().createTopics(),
-              progressDisplay::print);
-          run.create(entries);
-          report = feedAndAudit(cluster, run, input, sink, registry);
-        } catch (RunFailedException | IOException e) {
-          run.writeFailure(String.valueOf(e.getMessage()));
-          throw e;
-        }
-        warnings = run.warnings();
-      } catch (RuntimeException e) {
-        if (cluster.isShuttingDown()) {
-          return ExitStatus.INTERRUPTED;
-        }
-        throw e;
-      }
-      // The run no longer follows the logs, in which a worker announces its dump.
-      writeArchives(cluster, file);
-      warnings.forEach(warning -> out.println("warning     " + warning));
-      out.println(report.summary());
-      return report.exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;
-    } catch (IOException | IllegalStateException e) {
-      throw new RunFailedException(RunFolder.explain(String.valueOf(e.getMessage()), folder));
+      cluster.database().ifPresent(local -> out.println("postgres    " + local.address()));
+      tables.write(
+          run.asOperator(),
+          run.asWorker(),
+          userKafka == null || file.resolve().createTopics(),
+          progressDisplay::print);
+      run.create(entries);
+      return new Outcome(feedAndAudit(cluster, run, input, sink, registry), run.warnings());
     }
   }
 
@@ -298,31 +321,15 @@ public final class LocalRunMain implements Callable<Integer> {
             .noneMatch(name -> name.contains("JAVA_"));
   }
 
-  private void writeArchives(LocalCluster cluster, PipelineFile file) {
-    var pids = new HashMap<>(Map.of(ClassArchives.COMMAND, ProcessHandle.current().pid()));
+  /** The class path for each class archive. */
+  private static Map<String, String> classPaths(LocalCluster cluster) throws IOException {
+    var classPaths = new HashMap<String, String>();
+    classPaths.put(ClassArchives.COMMAND, System.getProperty("java.class.path"));
+    classPaths.put(ClassArchives.WORKER, LocalCluster.workerClassPath(List.of()));
     if (cluster.broker() != null) {
-      pids.put(ClassArchives.BROKER, cluster.broker().pid());
+      classPaths.put(ClassArchives.BROKER, cluster.broker().classPath());
     }
-    if (hasPlainWorkers(file)) {
-      cluster
-          .kubelet()
-          .workers(file.namespace(), file.stages().get(0))
-          .forEach(pod -> pod.pid().ifPresent(pid -> pids.put(ClassArchives.WORKER, pid)));
-    }
-    var archives = ClassArchives.current();
-    pids.keySet().removeIf(name -> !archives.isMissing(name));
-    if (!pids.isEmpty()) {
-      progressDisplay.print("caching loaded classes to speed up future runs …");
-      cluster.stopOperator();
-      // Each JVM announces its dump on its standard output, also this one.
-      var terminal = System.out;
-      System.setOut(new PrintStream(OutputStream.nullOutputStream()));
-      try {
-        archives.write(pids);
-      } finally {
-        System.setOut(terminal);
-      }
-    }
+    return classPaths;
   }
 
   private AuditReport feedAndAudit(
@@ -398,7 +405,7 @@ public final class LocalRunMain implements Callable<Integer> {
     if (options.output != null) {
       out.println("output: " + options.output);
     }
-    out.println("page:   " + run.writeResult(report));
+    out.println("page:   " + page.writeResult(report));
   }
 
   private void printAddresses(LocalCluster cluster, PipelineFile file, PipelineRun run) {
@@ -415,7 +422,7 @@ public final class LocalRunMain implements Callable<Integer> {
                 file.name(),
                 run.asOperator(),
                 cluster.folder(),
-                cluster.folder().resolve(PipelineRun.PAGE)));
+                page.path()));
     var kubeconfig = ShellWord.of(cluster.kubeconfig());
     // A checkout has no command hamstring, and a package need not be in the PATH.
     if (Installation.current() instanceof Installation.Unpacked unpacked) {

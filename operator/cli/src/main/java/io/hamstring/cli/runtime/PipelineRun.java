@@ -10,7 +10,6 @@ import io.hamstring.cli.logs.StageLogs;
 import io.hamstring.cli.userkafka.UserKafka;
 import io.hamstring.cli.validation.ConfigEntries;
 import io.hamstring.cli.view.ProgressDisplay;
-import io.hamstring.cli.view.RunPage;
 import io.hamstring.cli.view.Takeovers;
 import io.hamstring.cli.watch.BrokerMonitor;
 import io.hamstring.cli.watch.CatchUpDetector;
@@ -27,9 +26,9 @@ import io.hamstring.cli.watch.ReplayProgress;
 import io.hamstring.cli.watch.RunStart;
 import io.hamstring.cli.watch.StateFiles;
 import io.hamstring.cli.watch.WorkerWaits;
-import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.spec.FeederGraph;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,8 +49,6 @@ import org.apache.kafka.common.KafkaException;
  * thread-safe.
  */
 final class PipelineRun implements AutoCloseable {
-
-  static final String PAGE = "report.html";
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -82,8 +79,8 @@ final class PipelineRun implements AutoCloseable {
   private final Set<String> shownObstacles = new HashSet<>();
   private final BrokerMonitor brokerMonitor;
   private final WorkerKiller workerKiller;
-  private final RunPage page = new RunPage();
-  private final Takeovers takeovers = new Takeovers(page);
+  private final ReportFile reportFile;
+  private final Takeovers takeovers;
   private final UserKafka userKafka;
   private final WorkerShutdown workerShutdown;
   private final StageLogs logs;
@@ -91,7 +88,6 @@ final class PipelineRun implements AutoCloseable {
   private RunStart start = RunStart.EMPTY;
   private Duration duration;
   private List<String> stageWarnings = List.of();
-  private List<String> unprocessed = List.of("unknown, because the run has read no offsets");
   private int failedPolls;
 
   /** Uses the ClickHouse server {@code sink} and {@code userKafka} if they are not null. */
@@ -100,8 +96,11 @@ final class PipelineRun implements AutoCloseable {
       LocalCluster cluster,
       PipelineFile file,
       ProgressDisplay progressDisplay,
+      ReportFile reportFile,
       ClickHouseServer sink,
       UserKafka userKafka) {
+    this.reportFile = reportFile;
+    takeovers = new Takeovers(reportFile.page());
     this.userKafka = userKafka;
     workerShutdown = new WorkerShutdown(cluster, file, userKafka);
     logs = new StageLogs(file.object(), progressDisplay::print);
@@ -142,7 +141,11 @@ final class PipelineRun implements AutoCloseable {
     try {
       cluster.create(file.namespace(), file.object().toString());
     } catch (KubernetesClientException e) {
-      throw new RunFailedException("the API server rejected the pipeline: " + e.getMessage());
+      if (ApiErrors.isTransient(e)) {
+        throw e;
+      }
+      throw new RunFailedException(
+          "the API server rejected the pipeline: " + ApiErrors.messageOf(e));
     }
   }
 
@@ -294,8 +297,8 @@ final class PipelineRun implements AutoCloseable {
       try {
         var polled = brokerMonitor.poll(stages, otherTopics);
         var snapshot = start.completed(polled);
-        unprocessed = unprocessed(snapshot, feed);
-        brokerMonitor.addAssignments(stages, page, seconds(feed));
+        reportFile.setUnprocessed(unprocessed(snapshot, feed));
+        brokerMonitor.addAssignments(stages, reportFile.page(), seconds(feed));
         failedPolls = 0;
         followLogsAndRequests();
         takeovers.poll().forEach(progressDisplay::print);
@@ -321,7 +324,7 @@ final class PipelineRun implements AutoCloseable {
         countFailedPoll(e);
       }
       if (polls % POLLS_PER_PAGE == 0) {
-        writePage(List.of());
+        reportFile.writeProgress();
       }
       failIfTimedOut(completionDetector::describeRemainingWork);
       var idle = completionDetector.idle(Instant.now());
@@ -341,31 +344,6 @@ final class PipelineRun implements AutoCloseable {
                     "the rest of the input: only %s records were fed"
                         .formatted(feed.acknowledged())))
         .toList();
-  }
-
-  /**
-   * Adds a failure to the page, together with the records that were unprocessed at the last poll.
-   */
-  void writeFailure(String cause) {
-    page.setFailure(PrintableText.ofLines(cause), unprocessed);
-    try {
-      writePage(List.of());
-    } catch (IOException e) {
-      progressDisplay.print("cannot write " + PAGE + ": " + e.getMessage());
-    }
-  }
-
-  /** Adds the audit's result to the page, and returns the page's path. */
-  Path writeResult(AuditReport report) throws IOException {
-    report.failure().ifPresent(cause -> page.setFailure(cause, List.of()));
-    return writePage(report.lines());
-  }
-
-  /** Writes a page that shows which worker read which partition, and returns its path. */
-  private Path writePage(List<String> result) throws IOException {
-    var path = cluster.folder().resolve(PAGE);
-    page.write(path, "Pipeline " + file.name(), pipelineMonitor.stages(), result);
-    return path;
   }
 
   WorkerKiller workerKiller() {
@@ -419,7 +397,7 @@ final class PipelineRun implements AutoCloseable {
             pod -> {
               try {
                 cluster.kubelet().signal(pod.namespace(), pod.name(), ChildProcess::kill);
-                page.addEvent(pod.stage(), seconds(feed), "SIGKILL");
+                reportFile.page().addEvent(pod.stage(), seconds(feed), "SIGKILL");
                 takeovers.killed(pod.stage(), pod.name());
                 progressDisplay.print("killed " + pod.name());
               } catch (IllegalArgumentException gone) {
@@ -491,7 +469,7 @@ final class PipelineRun implements AutoCloseable {
   }
 
   private void countFailedPoll(KafkaException e) throws RunFailedException {
-    progressDisplay.print(e.getMessage() + ": " + e.getCause());
+    progressDisplay.print(e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()));
     failedPolls++;
     if (options.once && failedPolls > MAX_FAILED_POLLS) {
       throw new RunFailedException(

@@ -19,6 +19,8 @@ import java.util.Map;
  */
 public record RunFolder(Path path) implements AutoCloseable {
 
+  static final String LOG = "local-run.log";
+
   private static final int MAX_FOLDERS = 3;
   private static final long MIN_FREE_BYTES = 500L << 20;
   private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
@@ -47,7 +49,7 @@ public record RunFolder(Path path) implements AutoCloseable {
         Files.createDirectories(
             runs.resolve(name),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    System.setProperty("hamstring.run.log", path.resolve("local-run.log").toString());
+    System.setProperty("hamstring.run.log", path.resolve(LOG).toString());
     return new RunFolder(path);
   }
 

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.cli.userkafka.UserKafka;
+import io.hamstring.cli.watch.ApiRetries;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -38,12 +39,16 @@ final class WorkerShutdown {
       return;
     }
     hasRun = true;
-    cluster
-        .client()
-        .resources(HamstringPipeline.class)
-        .inNamespace(file.namespace())
-        .withName(file.name())
-        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": true}}");
+    var pipeline =
+        cluster
+            .client()
+            .resources(HamstringPipeline.class)
+            .inNamespace(file.namespace())
+            .withName(file.name());
+    ApiRetries.call(
+        () ->
+            pipeline.patch(
+                PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"suspend\": true}}"));
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (!cluster.kubelet().pods().isEmpty()) {
       if (System.nanoTime() - deadline > 0) {

@@ -24,6 +24,10 @@ public record PipelineMonitor(
    * Returns the current settings of those stages for which the operator has created a Deployment.
    */
   public PipelineSettings settings() {
+    return ApiRetries.call(this::readSettings);
+  }
+
+  private PipelineSettings readSettings() {
     return new PipelineSettings(
         client.apps().deployments().inNamespace(namespace).list().getItems().stream()
             .flatMap(
@@ -68,12 +72,8 @@ public record PipelineMonitor(
   }
 
   private Optional<HamstringPipelineStatus> status() {
-    return Optional.ofNullable(
-            client
-                .resources(HamstringPipeline.class)
-                .inNamespace(namespace)
-                .withName(pipeline)
-                .get())
-        .map(HamstringPipeline::getStatus);
+    var resource =
+        client.resources(HamstringPipeline.class).inNamespace(namespace).withName(pipeline);
+    return Optional.ofNullable(ApiRetries.call(resource::get)).map(HamstringPipeline::getStatus);
   }
 }

@@ -206,7 +206,7 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
   }
 
   private Stream<Pod> pods() {
-    return client.pods().inNamespace(namespace).list().getItems().stream()
+    return ApiRetries.call(() -> client.pods().inNamespace(namespace).list()).getItems().stream()
         .filter(pod -> pod.getStatus() != null);
   }
 

@@ -1,23 +1,79 @@
 package io.hamstring.cli.runtime;
 
+import static io.hamstring.cli.runtime.ClassArchives.COMMAND;
+import static io.hamstring.cli.runtime.ClassArchives.WORKER;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.AutoComplete;
 
 class ClassArchivesTest {
 
-  @Test
-  void theNextRunRepeatsAFailedDump(@TempDir Path cache) {
-    var archives = new ClassArchives(cache.resolve("1"));
+  @TempDir private Path cache;
+  @TempDir private Path run;
+  private ClassArchives archives;
 
-    // This JVM lacks the option that a dump needs.
-    archives.write(Map.of(ClassArchives.BROKER, ProcessHandle.current().pid()));
+  @BeforeEach
+  void create() {
+    archives = new ClassArchives(cache.resolve("1"), run);
+  }
+
+  @Test
+  @Tag("slow")
+  void anArchiveIsBuiltAfterTheJvmHasExitedAndTheNextJvmUsesIt() throws Exception {
+    var jar =
+        Path.of(AutoComplete.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    assertThat(classLoadingLog(jar)).contains("picocli.AutoComplete source: file:");
+    try (var lists = Files.list(run)) {
+      // A JVM that is killed can leave half a line.
+      Files.writeString(lists.findFirst().orElseThrow(), "@lambda-pr", StandardOpenOption.APPEND);
+    }
+
+    archives.build(Map.of(WORKER, jar.toString()), () -> {});
+
+    assertThat(classLoadingLog(jar)).contains("picocli.AutoComplete source: shared objects file");
+    archives.build(Map.of(WORKER, jar.toString()), () -> fail("the archive is built again"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theNextRunRepeatsAFailedDump() throws IOException {
+    Files.writeString(run.resolve("worker-1.classlist"), "@unknown tag\n");
+
+    archives.build(Map.of(WORKER, "."), () -> {});
 
     assertThat(archives.folder()).isEmptyDirectory();
-    assertThat(archives.jvmOptions(ClassArchives.BROKER, true))
-        .contains("-XX:+RecordDynamicDumpInfo");
+    assertThat(archives.jvmOptions(WORKER, true)).singleElement().asString().contains("ClassList");
+  }
+
+  @Test
+  void nothingIsBuiltWithoutAClassList() {
+    archives.adoptCommandList();
+
+    assertThat(archives.jvmOptions(WORKER, false)).isEmpty();
+    archives.build(Map.of(COMMAND, ".", WORKER, "."), () -> fail("an archive is built"));
+  }
+
+  private String classLoadingLog(Path jar) throws Exception {
+    var command = new ArrayList<>(archives.jvmOptions(WORKER, true));
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Xlog:class+load"));
+    command.addAll(List.of("-cp", jar.toString(), AutoComplete.class.getName(), "--help"));
+    var jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
+    var log = new String(jvm.getInputStream().readAllBytes(), UTF_8);
+    assertThat(jvm.waitFor()).isZero();
+    return log;
   }
 }

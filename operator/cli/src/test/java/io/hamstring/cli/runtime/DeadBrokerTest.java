@@ -43,7 +43,13 @@ class DeadBrokerTest {
             LocalCluster.start(folder, pods, BrokerSecurity.NONE, UnaryOperator.identity());
         var run =
             new PipelineRun(
-                options, cluster, options.pipelineFile(), progressDisplay, null, null)) {
+                options,
+                cluster,
+                options.pipelineFile(),
+                progressDisplay,
+                new ReportFile(folder, options.pipelineFile()),
+                null,
+                null)) {
       cluster.broker().kill();
 
       assertThatThrownBy(run::awaitWorkers)
