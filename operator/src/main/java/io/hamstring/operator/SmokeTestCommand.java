@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.support.HttpClients;
+import io.hamstring.operator.resources.ApiErrors;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -96,7 +97,7 @@ record SmokeTestCommand(PrintStream out, Supplier<KubernetesClient> clients) {
         ours.delete();
       }
     } catch (KubernetesClientException refused) {
-      out.println("the API server rejected the request: " + refused.getMessage());
+      out.println("the smoke test cannot run: " + ApiErrors.messageOf(refused));
       return FAILED;
     }
   }
