@@ -42,7 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
   "fb91b753, 8a4c8d1e8bb1c0a4, ac120453069a2307",
   "ec9e55dd, 8a4c8d1e8bb1c0a4, ac120453069a2307",
   "34c5e337, 8a4c8d1e8bb1c0a4, ac120453069a2307",
-  "3d4662199, 8a4c8d1e8bb1c0a4, ac120453069a2307"
+  "3d4662199, 8a4c8d1e8bb1c0a4, ac120453069a2307",
+  "d19733a3b, 8a4c8d1e8bb1c0a4, ac120453069a2307"
 })
 class ReleasedObjectsTest {
 

@@ -28,10 +28,11 @@ public enum Release {
   NINTH("fb91b753"),
   TENTH("ec9e55dd"),
   ELEVENTH("34c5e337"),
-  TWELFTH("3d4662199");
+  TWELFTH("3d4662199"),
+  THIRTEENTH("d19733a3b");
 
   /** The release whose chart and names must keep working. Earlier ones matter for stored data. */
-  public static final Release LAST = TWELFTH;
+  public static final Release LAST = THIRTEENTH;
 
   private final Path folder;
 

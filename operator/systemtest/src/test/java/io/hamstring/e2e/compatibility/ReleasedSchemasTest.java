@@ -64,7 +64,7 @@ class ReleasedSchemasTest {
             SchemaComparison.breaks(
                 Release.LAST.tree("values.schema.json"),
                 read("../../helm/hamstring-operator/values.schema.json")))
-        .isSubsetOf(".env is removed", ".envValueFrom is removed", ".sweepInterval is removed");
+        .isEmpty();
   }
 
   @ParameterizedTest

@@ -27,7 +27,8 @@ class ReleasedOffsetsTest {
         "/released/fb91b753/offsets.csv",
         "/released/ec9e55dd/offsets.csv",
         "/released/34c5e337/offsets.csv",
-        "/released/3d4662199/offsets.csv"
+        "/released/3d4662199/offsets.csv",
+        "/released/d19733a3b/offsets.csv"
       })
   void noKeyIsLost(String situation, long offset, String metadata) {
     var written = committedByNextOwner(offset, metadata);

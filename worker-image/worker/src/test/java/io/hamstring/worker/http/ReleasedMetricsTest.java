@@ -26,7 +26,7 @@ class ReleasedMetricsTest {
 
   @Test
   void releasedSeriesAreStillExported() throws IOException {
-    var released = Files.readAllLines(Path.of("src/test/resources/released/3d4662199/metrics.txt"));
+    var released = Files.readAllLines(Path.of("src/test/resources/released/d19733a3b/metrics.txt"));
 
     assertThat(released).isNotEmpty().isSubsetOf(exportedSeries());
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests with the files that the operator and the workers of the last release have written. */
 class ReleasedFormatsTest {
 
-  private static final Path FOLDER = Path.of("src/test/resources/released/3d4662199");
+  private static final Path FOLDER = Path.of("src/test/resources/released/d19733a3b");
   private static final ObjectMapper JSON =
       new ObjectMapper()
           .registerModule(new JavaTimeModule())
@@ -83,9 +83,7 @@ class ReleasedFormatsTest {
 
   private static void assertContains(JsonNode actual, JsonNode expected, String path) {
     if (expected.isObject()) {
-      expected.properties().stream()
-          // A record that times out is never given up, and readers accept a missing time.
-          .filter(field -> !field.getKey().equals("givenUpAt"))
+      expected.properties()
           .forEach(
               field ->
                   assertContains(

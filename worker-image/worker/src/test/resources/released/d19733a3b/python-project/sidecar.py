@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import csv
 import errno
+import http.client
 import inspect
 import json
 import marshal
@@ -24,7 +25,7 @@ import traceback
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
-from contextlib import ContextDecorator
+from contextlib import ContextDecorator, contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from decimal import Decimal
@@ -33,11 +34,13 @@ from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, NoReturn, Optional, Union
+from urllib.parse import urlsplit
 
 TextOrBytes = Union[str, bytes, None]
 Headers = Union[Mapping[str, TextOrBytes], Iterable[tuple[str, TextOrBytes]]]
 Header = tuple[str, Optional[bytes]]
 Time = Union[int, datetime, None]
+TestTables = Optional[Mapping[str, Mapping[Any, Any]]]
 
 
 class Rejected(Exception):
@@ -49,6 +52,14 @@ class Unavailable(Exception):
 
     Connection errors are handled the same way, so you can let them propagate.
     """
+
+
+class NoOutputTopicError(RuntimeError):
+    """Raised by Output.send if the stage has no output topic."""
+
+
+class _WrongSetting(Unavailable):
+    """The pipeline's config.sidecar does not match the stage's code."""
 
 
 @dataclass
@@ -64,9 +75,12 @@ class Record:
     headers: Sequence[Header] = ()  # ordered (name, value) pairs; names can repeat
     type_name: str | None = None  # the name of the value's type in a schema registry, such as "bank.Withdrawn"
     first_topic: str | None = ""  # original input topic, even for a replayed dead letter; None if unknown
+    partition: int = 0  # the record's partition in topic
+    offset: int = 0  # the record's offset in that partition
     _value_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _state_bytes: bytes | None = field(default=None, init=False, repr=False, compare=False)
     _shallow_copy: dict[str, Any] | None = field(default=None, init=False, repr=False, compare=False)
+    _may_have_long_floats: bool = field(default=True, init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         if self.first_topic == "":
@@ -93,7 +107,7 @@ class Record:
     def exact_value(self) -> Any:
         """Returns the value with floating-point numbers parsed as Decimal.
 
-        Use this property for monetary amounts, because a float is precise to only 15 digits.
+        Use this property to calculate with monetary amounts, because a float is precise to only 15 digits.
         """
         return _decode(self.value_bytes, _PARSE_EXACTLY)
 
@@ -109,7 +123,7 @@ class Record:
         try:
             return None if value is None else value.decode()
         except UnicodeDecodeError as invalid:
-            raise Rejected(f"the value is not text: {invalid}") from None
+            raise Rejected(f"the value is not text: {_unicode_error(invalid)}; use record.value_bytes") from None
 
 
 class Output:
@@ -124,12 +138,13 @@ class Output:
         self.rejection: str | None = None
         self._source = source
         self._has_topics = has_topics
-        self._sent: list[tuple[str | None, TextOrBytes, bytes | None, int | None, Sequence[Header]]] = []
+        self._sent: list[tuple[str | None, TextOrBytes, bytes | None, int | None, int | None, Sequence[Header]]] = []
         self._state: tuple[bytes | None, str | None, float] | None = None  # value, TTL string, TTL in milliseconds
         self._has_succeeded = False  # whether the function has returned without a failure or a rejection
 
     def send(
-        self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = (), timestamp: Time = None
+        self, key: TextOrBytes, value: Any, to: str | None = None, headers: Headers = (), timestamp: Time = None,
+        partition: int | None = None,
     ) -> None:
         """Sends a record to the output topic or downstream stage given by "to", or by default to all of them.
 
@@ -137,27 +152,29 @@ class Output:
         is quoted. A Decimal keeps its digits, and an unmodified record.value is forwarded as its original bytes.
 
         The timestamp is either milliseconds since the Unix epoch or a timezone-aware datetime. It defaults to the
-        timestamp of the input record.
+        timestamp of the input record. By default, the key determines the partition.
         """
         if to is None and not self._has_topics:
-            raise RuntimeError("the stage has no output topic; set outputs.topics in the pipeline")
+            raise NoOutputTopicError("the stage has no output topic; set outputs.topics in the pipeline")
         if to is not None and not isinstance(to, str):
-            raise TypeError(f"to must be one name, but is {to!r}; call send for each destination")
+            raise TypeError(f"to must be one name, but is {type(to).__name__}; call send for each destination")
         source = self._source
         if source is not None and value is source.value and _is_unchanged(source):
             value = source._value_bytes
         if key is not None and not (isinstance(key, str) and key.isascii()):
             key = _bytes_of(key, "a key") if not isinstance(key, str) else key.encode().decode()  # refuses surrogates
         millis = None if timestamp is None else _millis(timestamp)
-        self._sent.append((to, key, _encode(value), millis, _header_list(headers) if headers else ()))
+        number = None if partition is None else _partition(partition)
+        self._sent.append((to, key, _encode(value), number, millis, _header_list(headers) if headers else ()))
         if self._has_succeeded:  # checked after the append to avoid a race with building the response
             _LOSSES.report("send a record")
 
     def send_text(
-        self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = (), timestamp: Time = None
+        self, key: TextOrBytes, text: str | None, to: str | None = None, headers: Headers = (), timestamp: Time = None,
+        partition: int | None = None,
     ) -> None:
         """Like send, but writes the string verbatim, without JSON quoting."""
-        self.send(key, _bytes_of(text, "a text"), to, headers, timestamp)
+        self.send(key, _bytes_of(text, "a text"), to, headers, timestamp, partition)
 
     def set_state(self, value: Any, time_to_live: str | timedelta | None = None) -> None:
         """Stores a JSON value or bytes as the state of the record's key. None deletes the state.
@@ -209,6 +226,11 @@ class Output:
         return [millis for *_, millis, _ in self._checked()._sent]
 
     @property
+    def sent_partitions(self) -> list[int | None]:
+        """Returns each output's partition, or None if the key determines it. For tests."""
+        return [partition for *_, partition, _, _ in self._checked()._sent]
+
+    @property
     def state_change(self) -> dict[str, Any] | None:
         """Returns a dict with the value passed to set_state, and timeToLive if set. For tests."""
         state = self._checked()._state
@@ -216,6 +238,122 @@ class Output:
             return None
         value, time_to_live, _ = state
         return {"value": _decode(value), **({} if time_to_live is None else {"timeToLive": time_to_live})}
+
+
+class LookupTable:
+    """The latest value per key of a topic. Thread-safe, and readable only while the stage function runs.
+
+    A key is a str or bytes. Each method returns None if the table has no row for the key.
+    """
+
+    def __init__(self, name: str) -> None:
+        self.name = name
+        self._rows: _RowCache | None = None
+
+    def get_bytes(self, key: TextOrBytes) -> bytes | None:
+        rows = self._rows
+        if rows is None:
+            raise _WrongSetting(
+                f"the stage has no lookup table named {self.name!r}; add it to the stage's lookupTables, and read it"
+                " only while processing records. In a test, pass its rows to run_record"
+            )
+        return None if key is None else rows[key if type(key) is str else _bytes_of(key, "a key")]
+
+    def get(self, key: TextOrBytes) -> Any:
+        """Returns the row decoded like Record.value: parsed if it is JSON, otherwise bytes."""
+        return _decode(self.get_bytes(key))
+
+    def get_text(self, key: TextOrBytes) -> str | None:
+        value = self.get_bytes(key)
+        try:
+            return None if value is None else value.decode()
+        except UnicodeDecodeError:  # not the record's fault, so it must not look like a data error
+            raise Unavailable(f"a row of the table {self.name} is not UTF-8; correct it, or use get_bytes") from None
+
+
+class _RowCache(dict[TextOrBytes, Optional[bytes]]):
+    """The rows that were read since a table had this version. It starts over when it is full."""
+
+    def __init__(self, version: str, read: Callable[[bytes], bytes | None], max_bytes: int) -> None:
+        self.version = version
+        self._read = read
+        self._max_bytes = max_bytes
+        self._bytes = 0
+
+    def __missing__(self, key: str | bytes) -> bytes | None:
+        value = self._read(key.encode() if isinstance(key, str) else key)
+        size = sys.getsizeof(key) + sys.getsizeof(value) + _CACHE_ENTRY_BYTES
+        self._bytes += size
+        if self._bytes > self._max_bytes:
+            self.clear()
+            self._bytes = size
+        self[key] = value
+        return value
+
+
+class _RowReader(threading.local):
+    """Reads a table's rows from the worker, over one connection per thread."""
+
+    def __init__(self, name: str, url: str) -> None:
+        self.url = url
+        self._name = name
+        address = urlsplit(url)
+        self._path = address.path
+        self._connection = http.client.HTTPConnection(address.netloc, timeout=_ROW_TIMEOUT_SECONDS)
+
+    def __call__(self, key: bytes) -> bytes | None:
+        problem = ""
+        for _ in range(2):  # the worker may have closed an idle connection
+            try:
+                self._connection.request("POST", self._path, key)
+                response = self._connection.getresponse()
+                value = response.read()
+                if response.status in (200, 204):
+                    return value if response.status == 200 else None
+                problem = f"status {response.status}"
+            except (OSError, http.client.HTTPException) as failure:
+                self._connection.close()
+                problem = repr(failure)
+        raise Unavailable(f"the worker did not return a row of the lookup table {self._name}: {problem}")
+
+
+class _Tables:
+    """The stage's lookup tables by name. A table can be kept in a variable before the server starts."""
+
+    def __init__(self) -> None:
+        self._tables: dict[str, LookupTable] = {}
+        self._readers: dict[str, _RowReader] = {}
+
+    def __getitem__(self, name: str) -> LookupTable:
+        return self._tables.get(name) or self._tables.setdefault(name, LookupTable(name))
+
+    def _follow(self, addresses: dict[str, dict[str, str]]) -> None:
+        """Drops the cached rows of each table whose version differs from that in a request."""
+        for name, address in addresses.items():
+            table = self[name]
+            if table._rows is None or table._rows.version != address["version"]:
+                reader = self._readers.get(name)
+                if reader is None or reader.url != address["url"]:
+                    reader = self._readers[name] = _RowReader(name, address["url"])
+                table._rows = _RowCache(address["version"], reader, _CACHE_BYTES // len(addresses))
+
+    @contextmanager
+    def _with_rows(self, given: TestTables) -> Iterator[None]:
+        before = {name: self[name]._rows for name in given or {}}
+        for name, rows in (given or {}).items():
+            encoded = {
+                _bytes_of(key, "a key"): row.encode() if isinstance(row, str) else _encode(row)
+                for key, row in rows.items()
+            }
+            self[name]._rows = _RowCache("", encoded.get, _CACHE_BYTES)
+        try:
+            yield
+        finally:
+            for name, earlier in before.items():
+                self[name]._rows = earlier
+
+
+tables = _TABLES = _Tables()
 
 
 class _InCall(threading.local, ContextDecorator):
@@ -259,7 +397,16 @@ _LOSSES = _Losses()
 Stage = Callable[[Record, Output], object]
 Batch = list[tuple[Record, Output]]  # records of one partition in offset order, with one Output per record
 BatchStage = Callable[[Batch], object]
-_Response = Optional[tuple[int, str]]  # the status and the body; None closes the connection
+_GRPC_AS_HTTP = {
+    "UNAUTHENTICATED": 401,
+    "PERMISSION_DENIED": 403,
+    "RESOURCE_EXHAUSTED": 429,
+    "UNKNOWN": 500,
+    "INTERNAL": 500,
+    "DATA_LOSS": 500,
+    "UNIMPLEMENTED": 501,
+}
+_Response = Optional[tuple[int, str, Optional[str]]]  # status, body and problem code; None closes the connection
 
 
 def serve(stage: Stage) -> None:
@@ -278,20 +425,21 @@ def serve_batches(stage: BatchStage) -> None:
     _serve(lambda request: _respond_to_batch(request, stage))
 
 
-def run_record(stage: Stage, record: Record) -> Output:
+def run_record(stage: Stage, record: Record, tables: TestTables = None) -> Output:
     """Runs the stage on one record and returns its Output. For tests.
 
-    Exceptions raised by the stage propagate to the caller.
+    tables contains the rows of each lookup table, such as {"merchants": {"m-1": "books"}}. A str is stored as text,
+    bytes unchanged, and any other row as JSON. Exceptions raised by the stage propagate to the caller.
     """
     _require_plain(stage)
     output = Output(record)
-    with _IN_CALL:
+    with _IN_CALL, _TABLES._with_rows(tables):
         _call(stage, record, output)
     _LOSSES.fail_test()
     return output
 
 
-def run_batch(stage: BatchStage, records: Sequence[Record]) -> list[Output]:
+def run_batch(stage: BatchStage, records: Sequence[Record], tables: TestTables = None) -> list[Output]:
     """Runs a batch stage and returns one Output per record. For tests.
 
     If the stage raises Rejected, the batch is bisected. Other exceptions propagate to the caller.
@@ -299,11 +447,12 @@ def run_batch(stage: BatchStage, records: Sequence[Record]) -> list[Output]:
     _require_plain(stage)
     batch = [(record, Output(record)) for record in deepcopy(records)]
     try:
-        _call_batch(stage, batch)
+        with _TABLES._with_rows(tables):
+            _call_batch(stage, batch)
     except Rejected as rejection:
         half = len(records) // 2
         if half:
-            return run_batch(stage, records[:half]) + run_batch(stage, records[half:])
+            return run_batch(stage, records[:half], tables) + run_batch(stage, records[half:], tables)
         batch[0][1].reject(str(rejection))
     _LOSSES.fail_test()
     for _, output in batch:
@@ -349,7 +498,7 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
                 response = respond(json.loads(body))
             except Exception as failure:  # for example, a non-string destination; the worker isolates the record
                 _log_exception()
-                response = 500, repr(failure)
+                response = 500, _summary(failure), None
             except BaseException:  # such as SystemExit; without a response, the record stays undecided
                 _log_exception()
                 response = None
@@ -358,11 +507,13 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
             else:
                 self.reply(*response)
 
-        def reply(self, status: int, text: str) -> None:
+        def reply(self, status: int, text: str, code: str | None = None) -> None:
             body = text.encode(errors="replace")
             try:
                 self.send_response(status)
                 self.send_header("Hamstring-Features", "base64, repeated-keys, stop")
+                if code is not None:
+                    self.send_header("Hamstring-Code", code)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)
@@ -381,11 +532,8 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
     Server(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Handler).serve_forever()
 
 
-def _respond(request: dict[str, Any], stage: Stage) -> tuple[int, str]:
-    result = answer(request, stage)
-    if "stop" in result and "stopAfter" not in request:  # an older worker
-        return 500 if result["stop"]["cause"] == "failed" else 503, result["stop"]["reason"]
-    return 200, _response_body(result)
+def _respond(request: dict[str, Any], stage: Stage) -> _Response:
+    return 200, _response_body(answer(request, stage)), None
 
 
 def _response_body(fields: dict[str, Any]) -> str:
@@ -403,7 +551,7 @@ def _response_body(fields: dict[str, Any]) -> str:
 def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
     items = request["records"]
     if "state" in items[0] or "stateBase64" in items[0]:
-        return 503, "a batch function has no state; set config.sidecar.state to false, or use serve"
+        return 503, "a batch function has no state; set config.sidecar.state to false, or use serve", "wrong-setting"
     if len(items) == 1:  # a failure can be attributed to a record only in a single-record batch
         return _respond(request, lambda record, output: _call_batch(stage, [(record, output)]))
     result = _Answer(request)
@@ -412,18 +560,18 @@ def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
     try:
         _call_batch(stage, batch)
     except Rejected as rejection:
-        return 422, str(rejection)
+        return 422, str(rejection), None
     except Exception as failure:
         if not isinstance(failure, Unavailable):
             _print_once(type(failure).__qualname__, _location(failure))
         cause, reason = _describe(failure)
         if cause == "unavailable":
-            return 503, reason
+            return 503, reason, _code(failure)
         # Closing the connection signals to the worker that the batch may be too large or too slow.
-        return None if cause == "undecided" or _try_later(failure) else (500, reason)
+        return None if cause == "undecided" or _service_status(failure) else (500, reason, None)
     for item, (record, output) in zip(items, batch):
         result.add(item, record.key, output)
-    return 200, _response_body(result.fields)
+    return 200, _response_body(result.fields), None
 
 
 def _call_batch(stage: BatchStage, batch: Batch) -> None:
@@ -432,7 +580,7 @@ def _call_batch(stage: BatchStage, batch: Batch) -> None:
     for _, output in batch:
         output._has_succeeded = output.rejection is None
     if any(output._state is not None for _, output in batch):
-        raise Unavailable("a batch function cannot call set_state; use serve, and set config.sidecar.state to true")
+        raise _WrongSetting("a batch function cannot call set_state; use serve, and set config.sidecar.state to true")
 
 
 @_IN_CALL  # entered per request, not per record, because the overhead is comparable to that of a small stage
@@ -458,6 +606,8 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
             output.reject(str(rejection))
         except Exception as failure:
             fields = {"id": item["id"], **_failure_fields(failure)}
+            if _expected_json(failure, record):
+                fields["reason"] = f"the value is not JSON ({_json_error(record.value)}): {fields['reason']}"
             if request.get("rejectDataErrors") and fields["cause"] == "failed" and _is_data_error(failure):
                 _print_once(fields["exception"], fields["location"])
                 result.reject(fields)
@@ -476,7 +626,9 @@ class _Answer:
         self.fields: dict[str, Any] = {"requestId": request["requestId"]}
         self.fields.update(outputs=[], drops=[], rejections=[], states=[])
         self.size = 0  # roughly, in bytes
+        _TABLES._follow(request.get("lookupTables", {}))
         self._topic: str = request["topic"]
+        self._partition: int = request.get("partition", 0)
         self._output_topics: list[str] = request["outputTopics"]
         self._changes: dict[TextOrBytes, tuple[bytes | None, float]] = {}  # state and earliest expiry time per key
 
@@ -486,22 +638,21 @@ class _Answer:
         Only the worker decides whether state has expired.
         """
         key = a2b_base64(item["keyBase64"]) if "keyBase64" in item else item.get("key")
-        value = a2b_base64(item["valueBase64"]) if "valueBase64" in item else _inline(item.get("value"))
+        value = a2b_base64(item["valueBase64"]) if "valueBase64" in item else item.get("value")
         if key in self._changes:
             state, lasts_until = self._changes[key]
             if item["timestamp"] >= lasts_until:
                 return None
-        elif "stateBase64" in item:
-            state = a2b_base64(item["stateBase64"])
         else:
-            state = _inline(item["state"]) if "state" in item else None
+            state = a2b_base64(item["stateBase64"]) if "stateBase64" in item else None
         headers = [_header_of(header) for header in item["headers"]] if item.get("headers") else []
         record = Record(
             key, _decode(value), state and _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers,
-            item.get("typeName"), item.get("firstTopic", ""),
+            item.get("typeName"), item.get("firstTopic", ""), self._partition, item.get("offset", 0),
         )
         record._value_bytes = value
         record._state_bytes = state
+        record._may_have_long_floats = bool(_LONG_FLOATS)
         if type(record.value) is dict:
             record._shallow_copy = record.value.copy()
         return record
@@ -517,12 +668,14 @@ class _Answer:
             return
         outputs = self.fields["outputs"]
         count = len(outputs)
-        for to, sent_key, value, millis, headers in output._sent:
+        for to, sent_key, value, partition, millis, headers in output._sent:
             entry: dict[str, Any] = {"valueBase64": self._base64(value), "sources": [record_id]}
             if isinstance(sent_key, bytes):
                 entry["keyBase64"] = self._base64(sent_key)
             elif sent_key is not None:
                 entry["key"] = sent_key
+            if partition is not None:
+                entry["partition"] = partition
             if millis is not None:
                 entry["timestamp"] = millis
             if headers:
@@ -555,15 +708,17 @@ def _failure_fields(failure: Exception) -> dict[str, Any]:
     A long traceback is truncated at the start, because the end shows where the failure occurred.
     """
     cause, reason = _describe(failure)
-    fields: dict[str, Any] = {"cause": cause, "reason": reason[:_MAX_MESSAGE]}
+    fields: dict[str, Any] = {"cause": cause, "reason": _truncated(reason, _MAX_MESSAGE)}
+    if code := _code(failure):
+        fields["code"] = code
     if cause == "failed":
         kind = type(failure)
         module = "" if kind.__module__ in ("builtins", "__main__") else f"{kind.__module__}."
         parts = traceback.format_exception(kind, failure, failure.__traceback__)
         fields["exception"] = module + kind.__qualname__
-        fields["stackTrace"] = "\n".join(part[:_MAX_MESSAGE].rstrip() for part in parts)[-_MAX_TRACEBACK:]
+        fields["stackTrace"] = "\n".join(_truncated(part.rstrip(), _MAX_MESSAGE) for part in parts)[-_MAX_TRACEBACK:]
         fields["location"] = _location(failure)
-        status = _try_later(failure)
+        status = _service_status(failure)
         if status is not None:
             fields["serviceStatus"] = status
     return fields
@@ -576,12 +731,17 @@ def _print_once(_exception: str, _location: str) -> None:
 
 
 def _log_exception() -> None:
-    """Logs the current exception. Its message can quote a record, so line breaks and control characters are escaped."""
+    """Logs the current exception. Its message can quote a record, so it is truncated and escaped."""
     lines = []
     for part in traceback.format_exception(*sys.exc_info()):
-        text = part.removesuffix("\n")
+        text = _truncated(part.removesuffix("\n"), _MAX_TRACEBACK)
         lines += [text] if _EXCEPTION_MESSAGE.match(text) else text.split("\n")
     print("".join(_printable(line) + "\n" for line in lines), end="", file=sys.stderr, flush=True)
+
+
+def _truncated(text: str, limit: int) -> str:
+    marker = " [truncated]"
+    return text if len(text) <= limit else text[: limit - len(marker)] + marker
 
 
 def _printable(text: str) -> str:
@@ -602,8 +762,8 @@ def _location(failure: Exception) -> str:
     return ""
 
 
-def _try_later(failure: Exception) -> int | None:
-    """Returns the retryable HTTP status (429, 502, 503 or 504) in an exception, or None.
+def _service_status(failure: Exception) -> int | None:
+    """Returns the HTTP status in an exception if it points to the service (5xx, 401, 403, 408 or 429), or None.
 
     Supports exceptions from urllib, requests, httpx and gRPC.
     """
@@ -614,9 +774,9 @@ def _try_later(failure: Exception) -> int | None:
             status = getattr(cause, "code", None)
         elif name == "MaxRetryError" and (retried := re.search(r"too many (\d+) error responses", str(cause))):
             status = int(retried[1])
-        elif _grpc_status(cause)[0] == "RESOURCE_EXHAUSTED":
-            status = 429
-        if status in (429, 502, 503, 504):
+        elif code := _grpc_status(cause)[0]:
+            status = _GRPC_AS_HTTP.get(code)
+        if isinstance(status, int) and (status // 100 == 5 or status in (401, 403, 408, 429)):
             return int(status)
     return None
 
@@ -630,7 +790,7 @@ def _is_data_error(failure: Exception) -> bool:
         if isinstance(cause, OSError):  # an invalid certificate is also a ValueError
             break
         if isinstance(cause, _DATA_ERRORS) or type(cause).__name__.endswith(("ParseError", "DecodeError")):
-            return _try_later(failure) is None
+            return _service_status(failure) is None
         if cause.__cause__ is None:
             break
     return False
@@ -646,8 +806,14 @@ def _describe(failure: Exception) -> tuple[str, str]:
         if isinstance(cause, Unavailable):
             return "unavailable", str(cause)
         if _is_outage(cause) or _is_database_outage(cause) or _is_grpc_outage(cause):
-            return "unavailable", repr(failure)
-    return "undecided" if any(map(_is_timeout, causes)) else "failed", repr(failure)
+            return "unavailable", _summary(failure)
+    return "undecided" if any(map(_is_timeout, causes)) else "failed", _summary(failure)
+
+
+def _code(failure: Exception) -> str | None:
+    """Returns the protocol's code for a failure that persists until the stage or the pipeline is changed."""
+    codes = {NoOutputTopicError: "no-output-topic", _WrongSetting: "wrong-setting", ImportError: "missing-module"}
+    return next((code for kind, code in codes.items() if isinstance(failure, kind)), None)
 
 
 def _is_outage(cause: BaseException) -> bool:
@@ -722,8 +888,74 @@ def _cause_of(failure: BaseException) -> BaseException | None:
     return cause
 
 
+def _summary(failure: Exception) -> str:
+    """Returns the type and the message. The repr of a Unicode error would contain the whole text."""
+    if isinstance(failure, (UnicodeDecodeError, UnicodeEncodeError)):
+        return f"{type(failure).__name__}({_unicode_error(failure)!r})"
+    return repr(failure)
+
+
+def _unicode_error(failure: UnicodeDecodeError | UnicodeEncodeError) -> str:
+    return f"{failure.reason} for {failure.encoding} at position {failure.start}"
+
+
+def _invalid(message: str, value: object) -> NoReturn:
+    """Raises ValueError. The message appears in the pipeline status, so only the traceback shows the value."""
+    raise ValueError(message) from ValueError(f"the value is {value!r}")
+
+
+def _expected_json(failure: Exception, record: Record) -> bool:
+    """Returns whether the stage seems to have used a value that could not be parsed as if it were JSON."""
+    is_unparsed = isinstance(record.value, bytes) and record.value is record._value_bytes
+    return is_unparsed and isinstance(failure, (TypeError, AttributeError)) and "byte" in str(failure)
+
+
+def _json_error(data: bytes) -> str:
+    """Returns the parser's reason and position for a value that _decode left as bytes."""
+
+    def refuse(constant: str) -> NoReturn:
+        position = next(token.start() for token in _STRING_OR_CONSTANT.finditer(text) if token[1])
+        raise json.JSONDecodeError(f"{constant} is not allowed", text, position)
+
+    try:
+        text = data.decode()
+        return "it is null" if json.loads(text, parse_constant=refuse) is None else "a number is out of range"
+    except UnicodeDecodeError as invalid:
+        return _unicode_error(invalid)
+    except (ValueError, RecursionError) as invalid:
+        return str(invalid)
+
+
 def _refuse(constant: str) -> NoReturn:
     raise ValueError(f"{constant} is not JSON")
+
+
+class _LongFloat(float):
+    """A JSON number that a float cannot represent. It calculates like a float, but is written with its own digits."""
+
+    __slots__ = ("text",)
+    text: str
+
+    def __new__(cls, value: Any) -> Any:
+        """Returns a plain float. Functions such as statistics.mean convert their result to the type of the input."""
+        return float(value)
+
+    def __del__(self) -> None:
+        _LONG_FLOATS.discard(id(self))
+
+    def __reduce__(self) -> tuple[Callable[[str], float], tuple[str]]:
+        return _float, (self.text,)
+
+
+def _float(text: str) -> float:
+    number = float(text)
+    has_15_digits_at_most = len(text) <= 16 and "e" not in text and "E" not in text
+    if has_15_digits_at_most or (shortest := repr(number)) == text or Decimal(shortest) == Decimal(text):
+        return number
+    exact = float.__new__(_LongFloat, number)
+    exact.text = text
+    _LONG_FLOATS.add(id(exact))
+    return exact
 
 
 def _without_numpy(value: Any) -> Any:
@@ -756,9 +988,12 @@ def _json_encoder() -> Callable[[Any, int], Iterable[str]]:
 
 
 _JSON = _json_encoder()
-_PARSE = json.JSONDecoder(parse_constant=_refuse).raw_decode
+_LONG_FLOATS: set[int] = set()  # the IDs of the live instances; while there are none, the fast encoder is exact
+_PARSE = json.JSONDecoder(parse_constant=_refuse, parse_float=_float).raw_decode
+_PARSE_ROUNDING = json.JSONDecoder(parse_constant=_refuse).raw_decode
 _PARSE_EXACTLY = json.JSONDecoder(parse_constant=_refuse, parse_float=Decimal).raw_decode
 _JSON_STARTS = frozenset(b' \t\r\n-{["0123456789tf')  # not null, which would look like a tombstone
+_STRING_OR_CONSTANT = re.compile(r'"(?:[^"\\]|\\.)*"|(NaN|-?Infinity)')
 _DURATION = re.compile(r"(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)?", re.ASCII)
 _WORKER_DURATION = re.compile(r"(\d{1,5}h)?(\d{1,5}m)?(\d{1,6}s)?(\d{1,9}ms)?")
 _TRANSIENT_SQL_STATES = re.compile(r"(?!08P01|40002)(08...|25006|40...|53...|55P03|57P0.)")  # as in the worker
@@ -767,8 +1002,12 @@ _EXCEPTION_MESSAGE = re.compile(r"[ |]*[\w.<>]+: ")  # in an exception group, it
 _WRITE_PLAIN = (
     "write it without async and yield, and pass results to output.send. To call coroutines, see operator/docs/python.md"
 )
+_CACHE_BYTES = 32 << 20  # for the rows of all lookup tables
+_CACHE_ENTRY_BYTES = 64  # a row's share of its dict
+_ROW_TIMEOUT_SECONDS = 5  # two attempts end before the default timeout of the worker's request
 _MAX_MESSAGE = 1_000
 _MAX_TRACEBACK = 8_000
+_MAX_DECIMAL_PLACES = 1_000  # a smaller Decimal is written with an exponent
 _HOUR = 3_600_000
 _UNITS = (24 * _HOUR, _HOUR, 60_000, 1_000, 1)
 _BYTES = (bytes, bytearray, memoryview)
@@ -782,17 +1021,29 @@ def _encode(value: Any) -> bytes | None:
     if isinstance(value, _BYTES):
         return bytes(value)
     try:
-        return "".join(_JSON(value, 0)).encode()
+        if not (_LONG_FLOATS and _has_long_float(value)):
+            return "".join(_JSON(value, 0)).encode()
     except TypeError:
         pass  # handled outside, so that it is not part of a traceback
     return _with_decimals(value).encode()
 
 
+def _has_long_float(value: Any) -> bool:
+    if isinstance(value, dict):
+        return any(map(_has_long_float, value.values()))
+    return any(map(_has_long_float, value)) if isinstance(value, (list, tuple)) else type(value) is _LongFloat
+
+
 def _with_decimals(value: Any) -> str:
-    """Encodes JSON that the standard encoder cannot: Decimals as numbers, and NumPy numbers as object keys."""
+    """Encodes JSON that the standard encoder cannot: numbers with all their digits, and NumPy numbers as keys."""
     value = _without_numpy(value)
+    if isinstance(value, _LongFloat):
+        return value.text
     if isinstance(value, Decimal):
-        return str(value) if value.is_finite() else _refuse(str(value))
+        exponent = value.as_tuple().exponent
+        if not isinstance(exponent, int):  # NaN or infinity
+            _refuse(str(value))
+        return format(value, "f") if -_MAX_DECIMAL_PLACES < exponent <= 0 else str(value)
     if isinstance(value, dict):
         # Convert the key to a string by encoding {"name":0} and stripping the braces and the value.
         names = ("".join(_JSON({_without_numpy(name): 0}, 0))[1:-2] for name in value)
@@ -818,10 +1069,14 @@ def _is_unchanged(record: Record) -> bool:
     value, original = record.value, record._value_bytes
     if record._shallow_copy is not None and _differs_at_top_level(value, record._shallow_copy):
         return False
+    if value is original:
+        return True
+    parsed = _decode(original, _PARSE if record._may_have_long_floats else _PARSE_ROUNDING)
     try:
-        return value is original or marshal.dumps(value, 2) == marshal.dumps(_decode(original), 2)
-    except ValueError:  # the value now contains a custom object
-        return False
+        return marshal.dumps(value, 2) == marshal.dumps(parsed, 2)
+    except ValueError:  # marshal supports neither _LongFloat nor a custom object that the stage has added
+        pass
+    return _has_long_float(parsed) and _encode(value) == _encode(parsed)
 
 
 def _differs_at_top_level(value: Any, shallow_copy: dict[str, Any]) -> bool:
@@ -842,14 +1097,6 @@ def _bytes_of(data: TextOrBytes, what: str) -> bytes | None:
     raise TypeError(f"{what} must be str, bytes or None, but is {type(data).__name__}")
 
 
-def _inline(value: Any) -> bytes | None:
-    """Re-serializes JSON that older workers embed directly in the request.
-
-    The original whitespace is not preserved.
-    """
-    return None if value is None else json.dumps(value, separators=(",", ":")).encode()
-
-
 def _header_of(item: dict[str, Any]) -> Header:
     return item["name"], a2b_base64(item["valueBase64"]) if "valueBase64" in item else _bytes_of(item.get("value"), "")
 
@@ -858,8 +1105,15 @@ def _header_list(headers: Headers) -> list[Header]:
     pairs = list(headers.items() if isinstance(headers, Mapping) else headers)
     for name, _ in pairs:
         if not isinstance(name, str):
-            raise TypeError(f"the name of a header must be str, but is {name!r}")
+            raise TypeError(f"the name of a header must be str, but is {type(name).__name__}")
     return [(name, _bytes_of(value, f"the header {name}")) for name, value in pairs]
+
+
+def _partition(given: int) -> int:
+    number = _without_numpy(given)
+    if type(number) is not int or not 0 <= number < 2**31:
+        _invalid("partition is invalid; use a whole number from 0", given)
+    return number
 
 
 def _millis(given: int | datetime) -> int:
@@ -867,7 +1121,7 @@ def _millis(given: int | datetime) -> int:
     if isinstance(given, datetime) and given.utcoffset() is not None:
         millis = round(given.timestamp() * 1_000_000) // 1_000
     if type(millis) is not int or not 0 <= millis < 2**63:
-        raise ValueError(f"timestamp is {given!r}; use whole milliseconds since 1970, or a datetime with a time zone")
+        _invalid("timestamp is invalid; use whole milliseconds since 1970, or a datetime with a time zone", given)
     return millis
 
 
@@ -882,8 +1136,8 @@ def _duration(given: str | timedelta) -> tuple[str, int]:
     elif isinstance(given, timedelta):
         millis = math.ceil(given / timedelta(milliseconds=1))
     else:
-        raise ValueError(f'time_to_live is {given!r}; use a timedelta, or the units d, h, m, s and ms as in "1h30m"')
+        _invalid('time_to_live is invalid; use a timedelta, or the units d, h, m, s and ms as in "1h30m"', given)
     if not 0 < millis < 100_000 * _HOUR:
-        raise ValueError(f"time_to_live is {given!r}; it must be above zero and below 100,000 hours, or None for ever")
+        _invalid("time_to_live must be above zero and below 100,000 hours, or None for ever", given)
     hours, rest = divmod(millis, _HOUR)
     return f"{hours}h{rest}ms" if rest else f"{hours}h", millis

@@ -1,4 +1,4 @@
-# The names that the manual of 0.7.0 shows. If their code moves, change the pattern after "in".
+# The names that the manual of 0.8.0 shows. If their code moves, change the pattern after "in".
 alerts: [HamstringAbortsWhileLagGrows, HamstringBlockedByTransaction, HamstringDataLoss, HamstringDeadLetterUnavailable,
   HamstringFallingBehind, HamstringGhostMember, HamstringIdentityConflict, HamstringInputWithoutOutput,
   HamstringKafkaUnreachable, HamstringMaxPollExceeded, HamstringMisconfigured, HamstringNotAuthorized, HamstringNotReady,
@@ -14,33 +14,36 @@ definitions:
     in: "operator/src/main/**.{java,xml}"
     names: [AbortsWhileLagGrows, ApplyFailed, BatchesNearMaxPollInterval, BatchesPostponed, Blocked, BlockedByTransaction,
       BrokersIncompatible, ChangeReverted, ChangelogNotCompacted, ChangelogSettingsRefused, ChangelogUnavailable,
-      ClickHouseMisconfigured, ClickHouseNotAuthorized, ClickHouseOverloaded, ClickHouseUnreachable, ClientSettingsRejected,
-      ClusterReplaced, Committing, Completed, DataLoss, DatabaseAhead, DatabaseBehind, DatabaseBusy, DatabaseMisconfigured,
-      DatabaseNotAuthorized, DatabaseReadOnly, DatabaseUnreachable, DeadLetterTopicUnavailable, DeadLetterUnavailable,
-      DeadWorkerInGroup, DeliveriesLost, Draining, DryRun, FallingBehind, FencingNotAuthorized, ForeignMember, GhostMember,
-      Healthy, HotPartition, IdentityConflict, InputExpiresSoon, InputTopicCreated, InputWithoutOutput, InstanceFenced,
-      InvalidRecords, KafkaUnreachable, LagGrowsWithAborts, LagUnknown, LimitsChanged, ListenerExpectsTls, LoadDecreased,
-      LoadFits, LoadIncreased, LogTruncated, LookupTableBlocked, LookupTableLoading, LookupTableMissing,
-      LookupTableNotAuthorized, LookupTableTooLarge, LookupTableUnavailable, MaxPollExceeded, MaxWaitExceeded, MaximumReached,
-      Measuring, MemberListedTwice, MembershipsLost, Misconfigured, NoRecentInformation, NoRecordSucceeds, NotAKafkaListener,
-      NotAuthorized, NotObservedYet, NothingCommitted, NothingProcessed, OffsetsExpireSoon, OffsetsFromAnotherCluster,
-      OffsetsLost, OffsetsMissing, OffsetsNotStable, OffsetsVanished, OffsetsWentBack, OnTrial, OperatorDisconnected,
-      OperatorNotAuthorized, OutputExpiresSoon, PartitionBlocked, PartitionNotProcessed, PartitionStalled, PartitionsNotAdded,
-      PartitionsNotRemoved, PartitionsRejected, PartitionsUnavailable, Paused, PodsNotReady, PodsNotWatched, PoisonRecords,
-      PollTooLate, ProcessorUnavailable, Progressing, RateLimited, Ready, RecordsDeleted, RecordsLeftOut, RecordsRejected,
-      RecordsSkipped, RecordsTooLate, RecordsUnreadable, RepeatedMembershipLoss, Replaying, ReplicationFactorReduced,
-      RetentionNotInherited, RetentionRisk, RolledBack, RollingOut, RolloutFailed, RolloutHalted, RolloutInProgress,
-      ScaleDownBlocked, ScaleDownDelayed, ScaledToZero, ScaledToZeroExternally, Settled, SharedWithAnotherPipeline,
-      SinkUnavailable, Sleeping, SlowBatches, SlowProcessing, SlowRestore, SpecInvalid, SpecValid, SpecValidWithWarnings,
-      StageCannotRun, Stalled, StateDegraded, StateIncreased, StateLost, StateMemoryFull, StateMismatch, StatePartitionsAdded,
-      StateStartedEmpty, StatusRejected, Stopping, Suspended, Throttled, TooFewInSyncReplicas, TooFewWorkers, TopicDoesNotExist,
-      TopicMissing, TopicRejected, TransactionMarkerMissing, TransactionOpen, TransactionsRefused, UnknownWorker, UnprovenState,
+      ClickHouseMisconfigured, ClickHouseNotAuthorized, ClickHouseOverloaded, ClickHouseUnavailable, ClickHouseUnreachable,
+      ClientSettingsRejected, ClusterReplaced, Committing, Completed, DataLoss, DatabaseAhead, DatabaseBehind, DatabaseBusy,
+      DatabaseMisconfigured, DatabaseNotAuthorized, DatabaseReadOnly, DatabaseUnreachable, DeadLetterTopicUnavailable,
+      DeadLetterUnavailable, DeadWorkerInGroup, DeliveriesLost, Draining, DryRun, FallingBehind, FencingNotAuthorized,
+      ForeignMember, GhostMember, Healthy, HotPartition, IdentityConflict, InputExpiresSoon, InputTopicCreated,
+      InputWithoutOutput, InstanceFenced, InvalidRecords, KafkaUnreachable, LagGrowsWithAborts, LagUnknown, LimitsChanged,
+      ListenerExpectsTls, LoadDecreased, LoadFits, LoadIncreased, LogTruncated, LookupTableBlocked, LookupTableEmpty,
+      LookupTableFeederBehind, LookupTableIncomplete, LookupTableLoading, LookupTableMissing, LookupTableNotAuthorized,
+      LookupTableNotCompacted, LookupTableTooLarge, LookupTableUnavailable, MaxPollExceeded, MaxWaitExceeded, MaximumReached,
+      Measuring, MemberListedTwice, MembershipsLost, MinInSyncReplicasRefused, Misconfigured, NoRecentInformation,
+      NoRecordSucceeds, NotAKafkaListener, NotAuthorized, NotObservedYet, NothingCommitted, NothingProcessed, OffsetsExpireSoon,
+      OffsetsFromAnotherCluster, OffsetsLost, OffsetsMissing, OffsetsNotStable, OffsetsRestored, OffsetsVanished,
+      OffsetsWentBack, OnTrial, OperatorDisconnected, OperatorNotAuthorized, OutputExpiresSoon, PartitionBlocked,
+      PartitionNotProcessed, PartitionStalled, PartitionsNotAdded, PartitionsNotRemoved, PartitionsRejected,
+      PartitionsUnavailable, Paused, PodsNotReady, PodsNotWatched, PoisonRecords, PollTooLate, ProcessorUnavailable,
+      Progressing, RateLimited, Ready, RecordsDeleted, RecordsLeftOut, RecordsRejected, RecordsSkipped, RecordsTooLate,
+      RecordsUnreadable, RepeatedMembershipLoss, Replaying, ReplicationFactorReduced, RetentionInherited, RetentionNotInherited,
+      RetentionRisk, RolledBack, RollingOut, RolloutFailed, RolloutHalted, RolloutInProgress, ScaleDownBlocked,
+      ScaleDownDelayed, ScaledToZero, ScaledToZeroExternally, Settled, SharedWithAnotherPipeline, SinkUnavailable, Sleeping,
+      SlowBatches, SlowProcessing, SlowRestore, SpecInvalid, SpecValid, SpecValidWithWarnings, StageCannotRun, Stalled,
+      StateDegraded, StateIncreased, StateLost, StateMemoryFull, StateMismatch, StatePartitionsAdded, StateStartedEmpty,
+      StatusRejected, Stopping, Suspended, Throttled, TooFewInSyncReplicas, TooFewWorkers, TopicDoesNotExist, TopicMissing,
+      TopicRejected, TransactionMarkerMissing, TransactionOpen, TransactionsRefused, UnknownWorker, UnprovenState,
       UnsafeChangelogSettings, Untested, UsedByAnotherPipeline, VersionProven, VersionWithoutOutput, WaitingForChangelog,
-      WaitingForSecrets, Waking, WorkerFenced, WorkerSettingsRejected, WorkersChanging, WorkersDisconnected,
-      WorkersNotAuthorized, WorkersNotReady, WorkersNotReporting, WorkersStarting, WorkersWaitForTopic, WritesDelayed]
+      WaitingForLookupTable, WaitingForSecrets, Waking, WorkerFenced, WorkerSettingsRejected, WorkersChanging,
+      WorkersDisconnected, WorkersNotAuthorized, WorkersNotReady, WorkersNotReporting, WorkersStarting, WorkersWaitForTopic,
+      WritesDelayed]
   options of status:
     in: "operator/cli/src/main/**/status/*.java"
-    names: [--all-namespaces, --allow-untested, --wait, -A]
+    names: [--all-namespaces, --allow-untested, --timeout, --wait, -A]
   observations of the starter:
     in: "worker-image/spring-boot/src/main/**.java"
     names: [hamstring.process]
@@ -53,7 +56,7 @@ definitions:
       --yes]
   options of dead-letters and state:
     in: "operator/cli/src/main/**/inspect/*.java"
-    names: [--bootstrap-server, --command-config, --key, --output, --since]
+    names: [--bootstrap-server, --command-config, --key, --output, --since, --table]
   annotations:
     in: "operator/src/main/**.{java,xml}"
     names: [hamstring.io/drop-records, hamstring.io/new-group, hamstring.io/pause-reconciliation, hamstring.io/restart,
@@ -64,8 +67,9 @@ definitions:
       hamstring_operator_leading, hamstring_operator_unexpected_errors, hamstring_operator_unwatched_namespace,
       hamstring_pipeline_condition, hamstring_pipeline_problem, hamstring_pipeline_status_write_failing,
       hamstring_pipeline_unjudged, hamstring_stage_blocked_offsets, hamstring_stage_lag, hamstring_stage_lookup_table_bytes,
-      hamstring_stage_lookup_table_keyless_records, hamstring_stage_lookup_table_rows, hamstring_stage_membership_losses,
-      hamstring_stage_state_nearly_full, hamstring_stage_state_usage_ratio, hamstring_stage_workers]
+      hamstring_stage_lookup_table_feeder_behind, hamstring_stage_lookup_table_keyless_records,
+      hamstring_stage_lookup_table_rows, hamstring_stage_membership_losses, hamstring_stage_state_nearly_full,
+      hamstring_stage_state_usage_ratio, hamstring_stage_workers]
   options of run-local.sh:
     in: "**/RunOptions.java"
     names: [--alerts, --classpath, --clickhouse, --confirm-group, --input, --input-format, --kafka, --kill, --once, --output,

@@ -50,6 +50,11 @@ pipeline:
     lookup_tables:
     - name: "merchants"
       topic: "shop.merchants"
+    - name: "denied-cards"
+      topic: "denied-cards"
+      optional: true
+    - name: "rates"
+      topic: "rates"
     on_poison:
       max_attempts: 3
       dead_letter_topic: "payments.rejected"
