@@ -38,7 +38,7 @@ record BatchOffsets(AssignedPartitions partitions) {
       return false;
     }
     if (update != null) {
-      partition.changelogWriteStarted();
+      partition.checkpoint.writeStarted();
     }
     if (isAlone || partition.commits.isRecordByRecord()) {
       transaction.close();
@@ -132,7 +132,7 @@ record BatchOffsets(AssignedPartitions partitions) {
   void transactionEnded(Transaction ended, boolean isCommitted) {
     for (var update : ended.updates()) {
       find(ended, update.input())
-          .ifPresent(partition -> partition.changelogWriteEnded(update, isCommitted));
+          .ifPresent(partition -> partition.checkpoint.writeEnded(update, isCommitted));
     }
     if (isCommitted) {
       committed(ended);

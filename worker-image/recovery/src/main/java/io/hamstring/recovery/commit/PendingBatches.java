@@ -129,7 +129,7 @@ public final class PendingBatches {
   public void releaseHeldBatches() {
     for (var batch : held) {
       add(batch);
-      partitions.find(batch.inFlight()).ifPresent(PartitionState::deadLetterTopicFound);
+      partitions.find(batch.inFlight()).ifPresent(each -> each.waits.deadLetterTopicFound());
     }
     held.clear();
   }

@@ -173,7 +173,7 @@ public final class Transaction {
         null,
         update);
     if (update != null) {
-      partitionState.changelogWriteStarted();
+      partitionState.checkpoint.writeStarted();
     }
   }
 
@@ -208,7 +208,7 @@ public final class Transaction {
     updates.putIfAbsent(partitionState.partition, empty);
     takenUpdates.put(partitionState.partition, empty);
     changelogs.addSlice(partitionState.partition, fromKey);
-    partitionState.changelogWriteStarted();
+    partitionState.checkpoint.writeStarted();
   }
 
   private boolean fits(ProcessedBatch processedBatch) {

@@ -42,7 +42,7 @@ public final class FailureLog {
    * the rate limit, because the preceding failures have often used up the limit.
    */
   void logBlock(PartitionState partition, RecordFailure failure) {
-    log(failure, "blocks its partition", !partition.isBlockedAt(failure.record()));
+    log(failure, "blocks its partition", !partition.waits.isBlockedAt(failure.record()));
   }
 
   /**

@@ -128,7 +128,7 @@ public final class FailurePolicy {
       return Next.AWAIT_SERVICE;
     }
     if (call.isProbe()) {
-      partition.serviceIsBack();
+      partition.waits.serviceIsBack();
     }
     if (outcome.failedRecords() != 1 || outcome.failure() instanceof StateLimitException) {
       return Next.KEEP_OUTCOME;
@@ -155,7 +155,7 @@ public final class FailurePolicy {
    * service.
    */
   public boolean postpone(PartitionState partition, Call call, CallOutcome outcome) {
-    if (!partition.waitForService(call, outcome.failedRecords())) {
+    if (!partition.waits.waitForService(call, outcome.failedRecords())) {
       return false;
     }
     var history = partition.failures();
@@ -168,7 +168,7 @@ public final class FailurePolicy {
    * to fail. Returns whether the record was known to fail.
    */
   public boolean decideWithoutCall(PartitionState partition, Call call) {
-    var failure = partition.withdrawIfHopeless(call).orElse(null);
+    var failure = partition.calls.withdrawIfHopeless(call).orElse(null);
     if (failure == null) {
       return false;
     }
@@ -235,16 +235,16 @@ public final class FailurePolicy {
     } else if (cause == FailureCause.CONFLICT && conflictHasAttemptsLeft(partition, batch)) {
       return;
     } else if (batch.batch().size() == 1) {
-      boolean wasBlocked = partition.isBlocked();
+      boolean wasBlocked = partition.waits.isBlocked();
       decideOnRecord(partition, batch, thrown, cause);
-      if (wasBlocked && partition.isBlocked()) {
+      if (wasBlocked && partition.waits.isBlocked()) {
         slowRetries.retryFailed(partition, context.nanos());
       }
     } else if (cause == FailureCause.CRASH) {
-      partition.passSinglyUpTo(batch.lastOffset());
+      partition.calls.passSinglyUpTo(batch.lastOffset());
     } else {
       boolean mayBeTooSlow = cause == FailureCause.TIMEOUT || cause == FailureCause.UNDECIDED;
-      partition.narrow(batch, mayBeTooSlow ? nanos : 0, context.nanos());
+      partition.calls.narrow(batch, mayBeTooSlow ? nanos : 0, context.nanos());
     }
   }
 
@@ -276,7 +276,7 @@ public final class FailurePolicy {
       poisonRecords.giveUp(partition, batch, failure);
       return;
     }
-    partition.narrow(batch, 0, context.nanos());
+    partition.calls.narrow(batch, 0, context.nanos());
     if (failing == null) {
       // An outage has ended since the failure, so the record's attempts were reset.
       return;
@@ -354,7 +354,7 @@ public final class FailurePolicy {
   }
 
   private void waitAt(PartitionState partition, ProblemCode cause, RecordFailure failure) {
-    partition.block(
+    partition.waits.block(
         PartitionWait.of(cause, failure.record().offset(), failure.reason(), context.now()),
         context.nanos());
     log.log(failure, "is held, with its partition paused, until the cause is fixed");
@@ -395,7 +395,7 @@ public final class FailurePolicy {
     }
     var failing =
         partitions.all().stream()
-            .filter(partition -> !partition.isBlocked())
+            .filter(partition -> !partition.waits.isBlocked())
             .flatMap(
                 partition -> partition.failures().of(partition.load().queuedRecord(0)).stream())
             .filter(first -> first.attempts() > 0 || first.timesOut())

@@ -121,7 +121,7 @@ final class OutageEvidence {
         record.offset(),
         new Run(record.offset(), exception, since, runSince, now, isProven || followsFailure));
     boolean isSuccessRecent =
-        partition.hasResultBehind(call) || now - latestSuccess < toleranceNanos;
+        partition.calls.hasResultBehind(call) || now - latestSuccess < toleranceNanos;
     return isProven || (followsFailure && isSuccessRecent && !haveOthersBegunToFail());
   }
 

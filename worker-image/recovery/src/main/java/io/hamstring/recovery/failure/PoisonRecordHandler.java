@@ -143,7 +143,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       var wait =
           PartitionWait.of(
               unreadable.cause(), unreadable.offset(), failure.reason(), context.now());
-      partitionState.block(wait.upTo(unreadable.endOffset()), context.nanos());
+      partitionState.waits.block(wait.upTo(unreadable.endOffset()), context.nanos());
     } else if (batch.isReplay()) {
       log.log(failure, "is omitted from the look-back that rebuilds the state");
       transactions.add(partitionState, new ProcessedBatch(batch, nothing, List.of(), List.of()));
@@ -183,7 +183,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
                         trialAllows(partitionState, one.record(), isUnbroken)
                             && refusalOf(one).isEmpty());
     if (batch.batch().size() > 1 && !passes) {
-      partitionState.passSingly();
+      partitionState.calls.passSingly();
       return;
     }
     giveUp(partitionState, batch, result, failures, isQuick);
@@ -209,7 +209,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       transactions.add(partitionState, isQuick ? processedBatch.asQuick() : processedBatch);
     } else {
       latestHeld = failures.get(0);
-      partitionState.waitForDeadLetterTopic(
+      partitionState.waits.waitForDeadLetterTopic(
           batch.firstRecord().offset(), topicAdvice(), context.now());
       transactions.hold(partitionState, processedBatch);
     }
@@ -272,7 +272,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
                         cause,
                         null,
                         code));
-    partitionState.block(wait, context.nanos());
+    partitionState.waits.block(wait, context.nanos());
     if (!context.mayGiveUpRecord(partitionState.partition, offset)) {
       blockedByTrial.put(partitionState.partition, offset);
     }
@@ -415,7 +415,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       return;
     }
     transactions.reprocess(partitionState);
-    partitionState.passSingly();
+    partitionState.calls.passSingly();
     if (refused.inFlight().batch().size() == 1) {
       partitionState.giveUpWithoutCall(refused.failures().get(0));
     }
@@ -436,7 +436,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
             .isPresent();
     transactions.reprocess(partitionState);
     var failure = firstFailure(aborted, source, rejected.getMessage());
-    partitionState.commitSingly();
+    partitionState.calls.commitSingly();
     if (isSingleRecord) {
       partitionState.giveUpWithoutCall(failure);
     }

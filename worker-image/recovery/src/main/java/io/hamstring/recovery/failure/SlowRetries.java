@@ -21,7 +21,7 @@ record SlowRetries(AssignedPartitions partitions) {
    * other partitions, or if all partitions are blocked.
    */
   void retryFailed(PartitionState retried, long now) {
-    var blocked = partitions.all().stream().filter(PartitionState::isBlocked).toList();
+    var blocked = partitions.all().stream().filter(each -> each.waits.isBlocked()).toList();
     if (blocked.size() < partitions.settings.threads()
         || blocked.size() == partitions.all().size()) {
       return;

@@ -95,10 +95,10 @@ final class Backpressure {
     for (var partitionState : assignedPartitions.all()) {
       boolean pause =
           exhausted
-              || partitionState.delaysFetches()
+              || partitionState.input.delaysFetches()
               || isFull(partitionState, maxQueueRecords, maxQueueBytes);
-      if (pause != partitionState.isPaused()) {
-        partitionState.setPaused(pause);
+      if (pause != partitionState.input.isPaused()) {
+        partitionState.input.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);
       }
     }
@@ -117,8 +117,8 @@ final class Backpressure {
     long now = context.nanos();
     var unlessWaiting = exhausted ? PauseReason.MEMORY : PauseReason.QUEUE_FULL;
     for (var partitionState : assignedPartitions.all()) {
-      if (partitionState.isPaused()) {
-        var reason = partitionState.delaysFetches() ? PauseReason.WAITING : unlessWaiting;
+      if (partitionState.input.isPaused()) {
+        var reason = partitionState.input.delaysFetches() ? PauseReason.WAITING : unlessWaiting;
         metrics.recordPause(partitionState.partition, reason, now - updatedAt);
       }
     }
@@ -130,7 +130,7 @@ final class Backpressure {
    * lookup table reads ahead, because the end of the wait releases only the records fetched so far.
    */
   private boolean isFull(PartitionState partitionState, int maxQueueRecords, long maxQueueBytes) {
-    int divisor = partitionState.isPaused() ? 2 : 1;
+    int divisor = partitionState.input.isPaused() ? 2 : 1;
     if (partitionState.tableHold.isLongWait()) {
       long share = limit / 2 / assignedPartitions.all().size();
       return partitionState.load().backlogBytes() >= share / divisor;
@@ -163,7 +163,7 @@ final class Backpressure {
   private void dropRecordsThatWait(ConsumerClient consumerClient) {
     for (var partitionState : assignedPartitions.all()) {
       partitionState
-          .cutQueue()
+          .input.cutQueue()
           .ifPresent(next -> consumerClient.seek(partitionState.partition, next));
     }
   }

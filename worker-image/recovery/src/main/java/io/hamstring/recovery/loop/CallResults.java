@@ -59,7 +59,7 @@ final class CallResults implements OutcomeHandler {
       outage.resume(partition);
     }
     var next = policy.callEnded(partition, call, outcome);
-    partition.callEnded(call, outcome, next, this, now);
+    partition.calls.callEnded(call, outcome, next, this, now);
     if (next == Next.AWAIT_SERVICE && policy.postpone(partition, call, outcome)) {
       outage.postpone(partition, outcome);
     }
@@ -68,7 +68,7 @@ final class CallResults implements OutcomeHandler {
   /** Whether {@link #collect} has something to do. */
   boolean hasFinishedCalls() {
     return partitions.settings.hasKeyLanes()
-        && partitions.all().stream().anyMatch(PartitionState::hasOutcomes);
+        && partitions.all().stream().anyMatch(each -> each.calls.hasOutcomes());
   }
 
   /**
@@ -84,8 +84,8 @@ final class CallResults implements OutcomeHandler {
     Collections.rotate(inTurn, rotation);
     boolean hasCollected = false;
     for (var partition : inTurn) {
-      while (!transactions.isFull() && partition.hasOutcomes()) {
-        partition.collect(transactions.sizeLimit().batchRecords(), this, now);
+      while (!transactions.isFull() && partition.calls.hasOutcomes()) {
+        partition.calls.collect(transactions.sizeLimit().batchRecords(), this, now);
         hasCollected = true;
       }
     }

@@ -129,7 +129,7 @@ final class DeliveryCheck {
     var ends = new HashMap<Partition, LogEnd>();
     unverified.forEach(
         (state, end) -> {
-          if (offsets.containsKey(state) && state.position().offset() <= end.offset()) {
+          if (offsets.containsKey(state) && state.input.position().offset() <= end.offset()) {
             ends.put(state.partition, end);
           }
         });
@@ -140,7 +140,7 @@ final class DeliveryCheck {
     unverified.clear();
     for (var state : partitions.all()) {
       var end = offsets.containsKey(state) ? ends.get(state.partition) : null;
-      state.setUnverifiedLogEnd(end, context.now());
+      state.waits.setUnverifiedLogEnd(end, context.now());
       if (end != null) {
         unverified.put(state, end);
       }

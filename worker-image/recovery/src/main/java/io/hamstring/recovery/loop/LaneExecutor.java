@@ -192,7 +192,7 @@ final class LaneExecutor implements RunningBatches {
 
   private void start(PartitionState partition, Call call, long now) {
     var batch =
-        partition.startCall(call, poisonRecords.canGiveUpAnyOf(partition, call.records), now);
+        partition.calls.startCall(call, poisonRecords.canGiveUpAnyOf(partition, call.records), now);
     rateLimit.started(call.records.size());
     var name = partition.partition;
     var state = stateManager.stateForBatch(partition);

@@ -184,7 +184,7 @@ final class Poller {
   // Polls until records arrive, the timeout expires or an event is posted to the loop. A new event
   // wakes the consumer up. If an event is already queued, the poll does not wait.
   private PollResult poll(ConsumerClient consumerClient, Duration timeout) {
-    if (partitions.all().stream().anyMatch(partitionState -> partitionState.isPaused())) {
+    if (partitions.all().stream().anyMatch(partitionState -> partitionState.input.isPaused())) {
       return pollWithoutWaiting(consumerClient, timeout);
     }
     context.onPost(consumerClient::wakeUp);

@@ -62,7 +62,7 @@ final class ReadAhead {
     for (var partition : partitions.all()) {
       long bytes = partition.canProcess() ? partition.load().backlogBytes() : 0;
       queued += bytes;
-      if (bytes > 0 && !partition.isPaused()) {
+      if (bytes > 0 && !partition.input.isPaused()) {
         unpaused += bytes;
         batches += partition.load().backlog() / partitions.settings.batchSize();
       }

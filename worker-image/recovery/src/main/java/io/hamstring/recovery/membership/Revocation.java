@@ -89,7 +89,7 @@ public final class Revocation {
     if (isOrderly) {
       fillGaps(leaving);
     }
-    leaving.forEach(PartitionState::revoke);
+    leaving.forEach(each -> each.calls.revoke());
     if (isOrderly) {
       awaitCalls(leaving);
     }
@@ -112,7 +112,7 @@ public final class Revocation {
       long now = context.nanos();
       boolean hasGaps = false;
       for (var partition : leaving) {
-        hasGaps |= partition.fillGaps(now);
+        hasGaps |= partition.calls.fillGaps(now);
       }
       if (!hasGaps
           || !recoveryTracker.isStable()
@@ -160,7 +160,7 @@ public final class Revocation {
 
   private boolean hasResults(Set<Partition> revoked, List<PartitionState> leaving) {
     return transactions.hasBatchesOf(revoked)
-        || leaving.stream().anyMatch(partition -> partition.hasOutcomes());
+        || leaving.stream().anyMatch(partition -> partition.calls.hasOutcomes());
   }
 
   private void commitFinalOffsets(Set<Partition> revoked) {

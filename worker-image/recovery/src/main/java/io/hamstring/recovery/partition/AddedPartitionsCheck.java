@@ -82,7 +82,7 @@ public final class AddedPartitionsCheck {
       if (state.partitionCount.isInDoubt() && !state.isNew()) {
         block(state);
       } else if (blocked.remove(state) != null) {
-        state.setPartitionCountWait(null);
+        state.waits.setPartitionCountWait(null);
       }
       if (state.partitionCount.takeAcceptance()) {
         state.requestCommit();
@@ -124,7 +124,7 @@ public final class AddedPartitionsCheck {
                 .withCode(ProblemCode.PARTITIONS_ADDED)
             : new PartitionWait(WaitReason.UNSTABLE_OFFSET, offset, CHECKING, since);
     blocked.put(state, new Blocked(wait, count.current(), count.needsDecision()));
-    state.setPartitionCountWait(wait);
+    state.waits.setPartitionCountWait(wait);
     if (!isSame && count.needsDecision()) {
       events.accept(new WorkerEvent.StateProblem(state.partition, wait.detail()));
     }

@@ -100,10 +100,10 @@ public final class AssignedPartitions {
               callSizes.computeIfAbsent(partition, first -> newCallSize.get()),
               newCrashTracker.get(),
               new StateCheckpoint(partition, version, initialState.get(), settings.hasLookBack()));
-      state.setIntake(scheduler.intake());
+      state.calls.setIntake(scheduler.intake());
       var earlier = unassigned.remove(partition);
       if (earlier != null) {
-        state.follow(earlier);
+        state.calls.follow(earlier);
         earlier.release();
       }
       partitions.put(partition, state);
@@ -134,7 +134,7 @@ public final class AssignedPartitions {
   /** Frees the lane of a call. Returns its partition if its outcome is still of use. */
   public Optional<PartitionState> callReturned(Partition partition, Call call) {
     var state = find(partition).orElseGet(() -> unassigned.get(partition));
-    if (state.callReturned(call)) {
+    if (state.calls.callReturned(call)) {
       return Optional.of(state);
     }
     releaseIfDrained(state);
@@ -171,11 +171,11 @@ public final class AssignedPartitions {
         .records()
         .forEach(
             (partition, records) ->
-                find(partition).ifPresent(partitionState -> partitionState.enqueue(records, now)));
+                find(partition).ifPresent(partitionState -> partitionState.input.enqueue(records, now)));
     pollResult
         .positions()
         .forEach(
             (partition, next) ->
-                find(partition).ifPresent(partitionState -> partitionState.moveTo(next)));
+                find(partition).ifPresent(partitionState -> partitionState.input.moveTo(next)));
   }
 }

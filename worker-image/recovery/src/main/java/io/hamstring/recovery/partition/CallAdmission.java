@@ -53,7 +53,7 @@ public final class CallAdmission {
    */
   Call next(int maxReach, int maxRecords, long now) {
     int reach = Math.min(maxReach, reach(now));
-    if (partition.intake() == Intake.GAPS) {
+    if (partition.calls.intake() == Intake.GAPS) {
       reach = Math.min(reach, partition.lanes.upToLastStarted());
     }
     if (reach == 0) {
@@ -151,7 +151,7 @@ public final class CallAdmission {
     // alone. A paused partition receives no more records, so its batch does not wait to fill up.
     return partition.lanes.running() == 0
         && (settings.allowsPartialBatches()
-            || partition.isPaused()
+            || partition.input.isPaused()
             || partition.isReplaying()
             || partition.tableHold.admits(
                 batchLimit(Math.min(settings.batchSize(), maxRecords)) - 1)
@@ -250,6 +250,6 @@ public final class CallAdmission {
   }
 
   boolean hasUncheckedRecords() {
-    return partition.position() != null && partition.position().offset() > checkedEnd;
+    return partition.input.position() != null && partition.input.position().offset() > checkedEnd;
   }
 }

@@ -79,7 +79,7 @@ public final class CallScheduler {
   public void setIntake(Intake next) {
     if (next != intake) {
       intake = next;
-      partitions.forEach(state -> state.setIntake(next));
+      partitions.forEach(state -> state.calls.setIntake(next));
     }
   }
 

@@ -51,8 +51,8 @@ public final class LookBackSearch {
     queue.forEach(record -> note(record.offset()));
     long first = latest.isEmpty() ? end : latest.getFirst();
     queue.dropBefore(first);
-    if (partition.position().offset() < end) {
-      if (partition.isPaused()) {
+    if (partition.input.position().offset() < end) {
+      if (partition.input.isPaused()) {
         // The records do not fit in memory, so the replay fetches them again.
         queue.clear();
       }
@@ -82,7 +82,7 @@ public final class LookBackSearch {
     from = Math.max(floor, offset);
     latest.clear();
     consumer.seek(partition.partition, Position.at(from));
-    partition.dropFetched();
-    partition.moveTo(Position.at(from));
+    partition.input.dropFetched();
+    partition.input.moveTo(Position.at(from));
   }
 }

@@ -50,11 +50,11 @@ final class OrderedOutcomes {
         now);
     if (queue.size() < queued) {
       lanes.removeFirst(calls.size());
-    } else if (!partition.series.hasRoomFor(1) && partition.isBlockedAt(first.firstRecord())) {
+    } else if (!partition.series.hasRoomFor(1) && partition.waits.isBlockedAt(first.firstRecord())) {
       // The partition is blocked at onPoison.maxConsecutive. Drop the outcomes of the later
       // records: their rejections have the same cause, and must not be applied after that cause is
       // fixed.
-      partition.dropCalls();
+      partition.calls.dropCalls();
     } else if (calls.size() == 1) {
       lanes.repeatFirst(now);
     }
@@ -98,7 +98,7 @@ final class OrderedOutcomes {
           outcome.lastBatchNanos(),
           settings.growsBatches() ? handler.memoryShare(outcome) : 0,
           now);
-    } else if (batch == null || !partition.isWaiting()) {
+    } else if (batch == null || !partition.waits.isWaiting()) {
       int queued = queue.size();
       var failed = partition.firstBatch(first, outcome.failedRecords(), startedAt);
       handler.failed(partition, failed, outcome);

@@ -133,10 +133,10 @@ final class PartitionSeeker {
    * recorded, in which case the responses to earlier offset requests are outdated.
    */
   boolean positionLost(ConsumerClient consumer, PartitionState state, long offset) {
-    if (foreignEpochs.remove(state) && offset < state.position().offset()) {
+    if (foreignEpochs.remove(state) && offset < state.input.position().offset()) {
       // The truncation may be false, because the committed leader epoch might not be from this log.
       // Seek to the current position; the consumer reports a real truncation again.
-      consumer.seek(state.partition, state.position());
+      consumer.seek(state.partition, state.input.position());
       return false;
     }
     return !Objects.equals(outOfRange.put(state, offset), offset);
@@ -166,7 +166,7 @@ final class PartitionSeeker {
       } else if (!snapshot.isComplete(state.partition) && !validating.contains(state)) {
         park(consumer, state);
         boolean isUnstable = snapshot.unstable().contains(state.partition);
-        state.waitForOffset(
+        state.waits.waitForOffset(
             isUnstable ? WaitReason.UNSTABLE_OFFSET : WaitReason.LEADER, context.now());
       }
     }
@@ -194,10 +194,10 @@ final class PartitionSeeker {
       if (!confirmation.isConfirmed(state, snapshot)) {
         if (confirmation.hasResponse(state)) {
           park(consumer, state);
-          state.waitForMatchingOffsets(context.now());
+          state.waits.waitForMatchingOffsets(context.now());
         } else if (mustPark) {
           park(consumer, state);
-          state.waitForConfirmation();
+          state.waits.waitForConfirmation();
         }
       } else if (hasResponse) {
         locate(consumer, state, response)
@@ -247,7 +247,7 @@ final class PartitionSeeker {
     var verified = withVerifiedEnd(state, new Position(reached, seenEpoch), response);
     if (verified.isEmpty()) {
       park(consumer, state);
-      state.waitForVerification(suspectEnds.get(state), context.now());
+      state.waits.waitForVerification(suspectEnds.get(state), context.now());
       return Optional.empty();
     }
     if (StartOffsetPolicy.hasForeignEpoch(state.partition, verified.get())) {
@@ -283,8 +283,8 @@ final class PartitionSeeker {
             .formerOffset(state.partition)
             .filter(known -> known.topicId().equals(snapshot.topic(topic).id()))
             .map(KnownOffset::offset),
-        state.isWaiting() ? Optional.empty() : Optional.ofNullable(outOfRange.get(state)),
-        state.position() != null);
+        state.waits.isWaiting() ? Optional.empty() : Optional.ofNullable(outOfRange.get(state)),
+        state.input.position() != null);
   }
 
   private void start(
@@ -296,16 +296,16 @@ final class PartitionSeeker {
         state.startAt(reset.change().to(), reset.metadata());
       }
       case Resume resume -> {
-        if (state.isWaiting() || (foreignEpochs.contains(state) && state.position() == null)) {
+        if (state.waits.isWaiting() || (foreignEpochs.contains(state) && state.input.position() == null)) {
           consumer.seek(state.partition, resume.position());
         }
         state.continueFrom(resume.position(), resume.metadata(), readableEnd);
       }
       case Validate validate -> {
         validating.add(state);
-        if (state.isWaiting()) {
+        if (state.waits.isWaiting()) {
           consumer.seek(state.partition, validate.position());
-          state.endWaitForOffset();
+          state.waits.endWaitForOffset();
         }
       }
     }
@@ -321,27 +321,27 @@ final class PartitionSeeker {
     long reported = outOfRange.getOrDefault(state, Long.MAX_VALUE);
     // The partition's position can be below the reported offset, because fetched records may have
     // been dropped while the log end was being verified.
-    long lost = isSuspect ? Math.min(reported, state.position().offset()) : reported;
+    long lost = isSuspect ? Math.min(reported, state.input.position().offset()) : reported;
     var verified = withVerifiedEnd(state, Position.at(lost), response);
     if (verified.isEmpty()) {
       consumer.seek(state.partition, Position.at(lost));
       pause(consumer, state);
-      state.waitForVerification(suspectEnds.get(state), context.now());
+      state.waits.waitForVerification(suspectEnds.get(state), context.now());
       return Optional.empty();
     }
     outOfRange.remove(state);
     suspectEnds.remove(state);
-    state.endWaitForOffset();
-    long from = Math.max(lost, state.position().offset());
+    state.waits.endWaitForOffset();
+    long from = Math.max(lost, state.input.position().offset());
     var change =
-        StartOffsetPolicy.intoRange(state.partition, verified.get(), state.position(), lost);
+        StartOffsetPolicy.intoRange(state.partition, verified.get(), state.input.position(), lost);
     var to = change.map(PositionChange::to).orElse(Position.at(from));
     consumer.seek(state.partition, Position.at(to.offset()));
     if (to.offset() < from) {
       pause(consumer, state);
-      state.moveBackTo(to);
+      state.input.moveBackTo(to);
     } else {
-      state.moveTo(to);
+      state.input.moveTo(to);
     }
     return change;
   }
@@ -375,10 +375,10 @@ final class PartitionSeeker {
    */
   private void park(ConsumerClient consumer, PartitionState state) {
     validating.remove(state);
-    if (!state.isWaiting()) {
+    if (!state.waits.isWaiting()) {
       consumer.seek(state.partition, Position.at(0));
       pause(consumer, state);
-      state.dropFetched();
+      state.input.dropFetched();
     }
   }
 
@@ -388,9 +388,9 @@ final class PartitionSeeker {
    * make the consumer forget its position.
    */
   private static void pause(ConsumerClient consumer, PartitionState state) {
-    if (!state.isPaused()) {
+    if (!state.input.isPaused()) {
       consumer.pause(Set.of(state.partition));
-      state.setPaused(true);
+      state.input.setPaused(true);
     }
   }
 }

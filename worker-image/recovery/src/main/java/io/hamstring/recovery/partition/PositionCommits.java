@@ -146,23 +146,23 @@ public final class PositionCommits {
     if (start.isPresent()) {
       // Commit the start position even if a state problem blocks the partition. Otherwise a later
       // start could resolve to a higher offset and skip records.
-      return partition.hasState() || partition.isStoppedByState()
+      return partition.hasState() || partition.waits.isStoppedByState()
           ? Optional.of(offset.with(start.get(), crashTracker.startMark()))
           : Optional.empty();
     }
     if (!partition.hasState()
-        || partition.isWaiting()
+        || partition.waits.isWaiting()
         || partition.load().hasUncommittedBatches()) {
       return Optional.empty();
     }
     if (hasRecords()) {
       return partition
-          .blockingDeadLetter()
+          .waits.blockingDeadLetter()
           .filter(blocking -> blocking.offset() > offset.committed().offset())
           .map(blocking -> offset.with(blocking, crashTracker.startMark()))
           .or(() -> crashTracker.markToCommit().map(this::atCommitted));
     }
-    var position = partition.position();
+    var position = partition.input.position();
     return position.offset() != offset.committed().offset() || changelogUpdate() != null
         ? Optional.of(offset.with(position, crashTracker.markAt(position.offset())))
         : Optional.empty();
@@ -226,7 +226,7 @@ public final class PositionCommits {
    * The update that brings the changelog towards the committed state, or null if none is required.
    */
   public ChangelogUpdate changelogUpdate() {
-    return partition.hasState() && !partition.isStoppedByState()
+    return partition.hasState() && !partition.waits.isStoppedByState()
         ? partition.checkpoint.stepTo()
         : null;
   }
@@ -242,8 +242,8 @@ public final class PositionCommits {
   private boolean mayCopy() {
     return partition.hasState()
         && offset.committed() != null
-        && !partition.isStoppedByState()
-        && partition.intake() == Intake.ALL;
+        && !partition.waits.isStoppedByState()
+        && partition.calls.intake() == Intake.ALL;
   }
 
   /** Whether a worker crash at this moment would be blamed on the partition's next record. */
@@ -254,7 +254,7 @@ public final class PositionCommits {
   boolean changelogIsBehind() {
     return partition.hasState()
         && offset.committed() != null
-        && !partition.isStoppedByState()
+        && !partition.waits.isStoppedByState()
         && partition.checkpoint.mustCatchUp();
   }
 
@@ -263,7 +263,7 @@ public final class PositionCommits {
     if (!partition.hasState()) {
       return describe(next, null, null, -1);
     }
-    var state = partition.checkpoint.described(!partition.isStoppedByState());
+    var state = partition.checkpoint.described(!partition.waits.isStoppedByState());
     return describe(next, state, null, -1);
   }
 

@@ -222,7 +222,7 @@ public final class StartOffsetResolver {
     return partitions.settings.checksPartitionCount()
         && now - requestedAt >= PARTITION_CHECK_INTERVAL.toNanos()
         && partitions.all().stream()
-            .anyMatch(state -> !state.isWaiting() && !state.queue().isEmpty());
+            .anyMatch(state -> !state.waits.isWaiting() && !state.queue().isEmpty());
   }
 
   private void noteLongPause(long now) {
@@ -245,7 +245,7 @@ public final class StartOffsetResolver {
     boolean needsOffsets = seeker.awaitsPositions() || context.nanos() - nextTopicCheckAt >= 0;
     var requested = needsOffsets ? partitions.partitions() : Set.<Partition>of();
     var fetchedUpTo = new HashMap<PartitionState, Position>();
-    partitions.all().forEach(state -> fetchedUpTo.put(state, state.position()));
+    partitions.all().forEach(state -> fetchedUpTo.put(state, state.input.position()));
     var suspects = seeker.suspects();
     context.request(
         () ->

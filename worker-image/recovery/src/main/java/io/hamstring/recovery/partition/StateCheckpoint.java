@@ -161,7 +161,8 @@ public final class StateCheckpoint {
     return loggedTag != null && inputTag != null && !Arrays.equals(loggedTag, inputTag);
   }
 
-  void doubt() {
+  /** Notes that a decision about the state is open, so that the next owner finds the same. */
+  public void doubt() {
     isInDoubt = true;
   }
 
@@ -193,7 +194,8 @@ public final class StateCheckpoint {
     return Optional.ofNullable(tail);
   }
 
-  void startLogging(String topic, StateSnapshot content, ChangelogTail read) {
+  /** Lets the next transactions update a changelog that has this content now. */
+  public void startLogging(String topic, StateSnapshot content, ChangelogTail read) {
     tail = read;
     changelogTopic = topic;
     logged = content;
@@ -201,7 +203,7 @@ public final class StateCheckpoint {
     isTruncated = false;
   }
 
-  void stopLogging() {
+  public void stopLogging() {
     logged = null;
     tail = null;
     hasStoppedLogging = true;
@@ -239,12 +241,12 @@ public final class StateCheckpoint {
     return committedWrites;
   }
 
-  void writeStarted() {
+  public void writeStarted() {
     writing = true;
   }
 
   /** Reports the end of the transaction that contained {@code update}. */
-  void writeEnded(ChangelogUpdate update, boolean committed) {
+  public void writeEnded(ChangelogUpdate update, boolean committed) {
     writing = false;
     if (committed && logged == update.from() && logged != update.to()) {
       logged = update.to();

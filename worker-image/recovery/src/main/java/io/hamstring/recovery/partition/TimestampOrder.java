@@ -73,10 +73,10 @@ final class TimestampOrder {
       return;
     }
     for (var each : partitions) {
-      if (each.position() != null && !hasMoreToFetch(each)) {
+      if (each.input.position() != null && !hasMoreToFetch(each)) {
         // The lag is unknown until the first fetch response for the partition arrives. Until then,
         // assume that there is one more record to fetch.
-        progressOf(each).end = each.position().offset() + lag.apply(each.partition).orElse(1);
+        progressOf(each).end = each.input.position().offset() + lag.apply(each.partition).orElse(1);
       }
     }
   }
@@ -124,17 +124,17 @@ final class TimestampOrder {
   }
 
   private boolean mayHaveOlder(PartitionState partition, long time) {
-    if (partition.waiting() != null || partition.failures().isRetrying()) {
+    if (partition.waits.waiting() != null || partition.failures().isRetrying()) {
       return false;
     }
     return partition.load().queued() > 0
         ? timeOf(partition) < time
-        : !partition.isPaused() && hasMoreToFetch(partition);
+        : !partition.input.isPaused() && hasMoreToFetch(partition);
   }
 
   private boolean hasMoreToFetch(PartitionState partition) {
-    return partition.position() != null
-        && partition.position().offset() < progressOf(partition).end;
+    return partition.input.position() != null
+        && partition.input.position().offset() < progressOf(partition).end;
   }
 
   private Turn turnOf(PartitionState chosen, Collection<PartitionState> partitions, int maxSize) {

@@ -59,7 +59,7 @@ final class UnansweredRequest {
 
   void clear() {
     message = null;
-    partitions.all().forEach(state -> state.setUnansweredRequest(null));
+    partitions.all().forEach(state -> state.waits.setUnansweredRequest(null));
   }
 
   void report() {
@@ -70,7 +70,7 @@ final class UnansweredRequest {
     for (var state : partitions.all()) {
       if (state.isNew()) {
         var detail = message.formatted(state.partition, seconds);
-        state.setUnansweredRequest(new PartitionWait(WaitReason.LEADER, -1, detail, since));
+        state.waits.setUnansweredRequest(new PartitionWait(WaitReason.LEADER, -1, detail, since));
       }
     }
   }

@@ -117,7 +117,7 @@ final class PartitionChangelog {
         "the changelog %s was truncated or recreated; processing resumes when the worker has rewritten it"
             .formatted(topic);
     problem = reporter.waiting(partition, ProblemCode.STATE_CHANGELOG, detail, problem);
-    partition.setStateWait(problem);
+    partition.waits.setStateWait(problem);
   }
 
   boolean isDue(long now) {
@@ -257,7 +257,7 @@ final class PartitionChangelog {
     if (wasLogging && (response.content() != null || checkpoint.isTruncated())) {
       // The topic was recreated or truncated, and transactions wrote to it during the read, so it
       // must be read again.
-      partition.stopLogging();
+      partition.checkpoint.stopLogging();
       return;
     }
     if (partition.commits.isRefreshDeferred()) {
@@ -287,7 +287,7 @@ final class PartitionChangelog {
             ? restorer.restore(content, response.inputTag())
             : Optional.<StateMismatch>empty();
     if (mismatch.isEmpty()) {
-      partition.startLogging(topic, content, kept == null ? response.tail() : kept.changelog());
+      partition.checkpoint.startLogging(topic, content, kept == null ? response.tail() : kept.changelog());
     }
     return mismatch;
   }
@@ -344,7 +344,7 @@ final class PartitionChangelog {
       reporter.log(partition, problem);
     }
     if (isOptional) {
-      partition.stopLogging();
+      partition.checkpoint.stopLogging();
       if (restorer.needsSource()) {
         restorer.restore(StateSnapshot.EMPTY, null);
       }

@@ -94,7 +94,7 @@ final class PartitionRestorer {
    */
   void beforeRead() {
     if (partition.checkpoint.foundState().offset() < 0) {
-      partition.doubtState();
+      partition.checkpoint.doubt();
     }
   }
 
@@ -152,7 +152,7 @@ final class PartitionRestorer {
     } else if (!needsDecision || decision() == StateDecision.DISCARD) {
       discard(mismatch);
     } else {
-      partition.doubtState();
+      partition.checkpoint.doubt();
       return Optional.of(mismatch);
     }
     return Optional.empty();

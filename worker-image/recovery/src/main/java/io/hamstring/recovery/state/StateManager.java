@@ -147,7 +147,7 @@ public final class StateManager {
 
     void updateWait() {
       var ofChangelog = changelog.stopsPartition() ? changelog.problem().orElse(null) : null;
-      partition.setStateWait(neededBytes > 0 ? memoryWait : ofChangelog);
+      partition.waits.setStateWait(neededBytes > 0 ? memoryWait : ofChangelog);
     }
   }
 
@@ -329,7 +329,7 @@ public final class StateManager {
    */
   public void limitReached(PartitionState partition, int batchSize) {
     if (batchSize > 1) {
-      partition.passSingly();
+      partition.calls.passSingly();
       return;
     }
     var assignment = assigned.get(partition.partition);

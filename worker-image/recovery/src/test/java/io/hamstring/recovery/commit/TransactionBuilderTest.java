@@ -212,7 +212,7 @@ class TransactionBuilderTest {
     addProcessedBatch(FIRST, 1);
     assertThat(next(0)).isEmpty();
 
-    assignedPartitions.find(FIRST).orElseThrow().revoke();
+    assignedPartitions.find(FIRST).orElseThrow().calls.revoke();
 
     assertThat(next(0)).isPresent();
   }
@@ -528,7 +528,7 @@ class TransactionBuilderTest {
   @Test
   void aPartitionWithSingleRecordsClosesTheTransaction() {
     assign(FIRST);
-    assignedPartitions.find(FIRST).orElseThrow().commitSingly();
+    assignedPartitions.find(FIRST).orElseThrow().calls.commitSingly();
     addProcessedBatch(FIRST, 1);
 
     assertThat(next(0).orElseThrow().isOpen()).isFalse();

@@ -71,7 +71,7 @@ class BackpressureTest {
     scenario.runFor(Duration.ofMinutes(1));
 
     assertThat(worker.processingLoop.partitions().all())
-        .filteredOn(PartitionState::isPaused)
+        .filteredOn(each -> each.input.isPaused())
         .hasSize(busy)
         .allSatisfy(full -> assertThat(full.load().backlog()).isBetween(queued, queued + fetched));
   }

@@ -64,7 +64,7 @@ enum Mutant {
   A_BATCH_WITHOUT_OUTPUTS_IS_COMMITTED(
       new Edit("commit/PendingBatches", "if (!batch.hasOutputs()) {", "if (i < 0) {")),
   TWO_BATCHES_OF_A_PARTITION_RUN_AT_ONCE(
-      new Edit("partition/PartitionState", "isClosed || lanes.hasDroppedCalls();", "isClosed;")),
+      new Edit("partition/PartitionCalls", "isClosed || lanes.hasDroppedCalls();", "isClosed;")),
   A_REPLAYED_BATCH_IS_WRITTEN_AGAIN(
       new Edit(
           "commit/TransactionBuilder",
@@ -82,7 +82,7 @@ enum Mutant {
       new Edit(
           "partition/PositionCommits",
           "offset.with(start.get(),",
-          "offset.with(partition.position(),")),
+          "offset.with(partition.input.position(),")),
   THE_CHANGELOG_IS_NOT_WRITTEN(
       StateRestoreTest.class,
       "nextOwnerContinuesTheCounts",
@@ -184,7 +184,7 @@ enum Mutant {
   RECORDS_FETCHED_BEFORE_THE_START_IS_KNOWN_ARE_KEPT(
       LostOffsetsTest.class,
       "recordsFetchedBeforeAnOffsetBecameUnstableAreProcessedOnce",
-      new Edit("partition/PartitionSeeker", "state.dropFetched();", "")),
+      new Edit("partition/PartitionSeeker", "state.input.dropFetched();", "")),
   OFFSETS_OF_A_FORMER_COORDINATOR_ARE_TRUSTED(
       new Edit(
           "partition/PartitionSeeker",

@@ -57,7 +57,7 @@ class ReadAheadTest {
     var partition = partitions.all().iterator().next();
     TestPartitions.run(partition, 0);
     TestPartitions.fetch(partition, Collections.nCopies(queued, RECORD), 1);
-    partition.setPaused(isPaused);
+    partition.input.setPaused(isPaused);
     var readAhead = new ReadAhead(partitions, new MemoryBudget(256 << 20));
 
     readAhead.polled(new PollResult(Map.of(INPUT, recordsOf(polledKib)), Map.of(), Map.of()));

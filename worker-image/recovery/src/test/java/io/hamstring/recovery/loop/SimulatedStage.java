@@ -242,7 +242,7 @@ final class SimulatedStage {
     for (var worker : workers) {
       var partitions = worker.processingLoop.partitions().all();
       long limit = setup.memoryBudget().records() + LARGEST_POLL;
-      long allowance = partitions.stream().allMatch(PartitionState::isPaused) ? LATE_RESULTS : 0;
+      long allowance = partitions.stream().allMatch(each -> each.input.isPaused()) ? LATE_RESULTS : 0;
       long fetched = partitions.stream().mapToLong(one -> one.load().uncommittedBytes()).sum();
       long used = worker.processingLoop.usedMemory();
       if (fetched > limit || used > limit + allowance) {

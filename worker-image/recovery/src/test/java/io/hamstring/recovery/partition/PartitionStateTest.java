@@ -65,7 +65,7 @@ class PartitionStateTest {
     var good = fetch(0);
     var batch = TestPartitions.finish(partitions, TestPartitions.startCall(partitions, 0));
     fetch(1);
-    partition.block(new PartitionWait(WaitReason.POISON_RECORD, 1, "poison", Instant.EPOCH), 0);
+    partition.waits.block(new PartitionWait(WaitReason.POISON_RECORD, 1, "poison", Instant.EPOCH), 0);
 
     partition.requeue(List.of());
     assertThat(TestPartitions.startCall(partitions, 0)).as("no record was requeued").isNull();
@@ -88,7 +88,7 @@ class PartitionStateTest {
   void thePositionIsCommittedIfThereWasNoRecord() {
     TestPartitions.run(partition, 7);
 
-    partition.moveTo(Position.at(9));
+    partition.input.moveTo(Position.at(9));
 
     assertThat(partition.commits.offsetToCommit())
         .contains(new CommittedOffset(Position.at(9), "owner=pod_1"));
@@ -99,10 +99,10 @@ class PartitionStateTest {
     var reason = PartitionWait.of(ProblemCode.STATE_CHANGELOG, 0, "unreadable", Instant.EPOCH);
     partition.continueFrom(Position.at(0), OffsetMetadata.NONE, 0);
 
-    partition.setStateWait(reason);
+    partition.waits.setStateWait(reason);
     assertThat(partition.phase()).isEqualTo(PartitionPhase.WAITING);
-    assertThat(partition.waiting()).isEqualTo(reason);
-    partition.setStateWait(null);
+    assertThat(partition.waits.waiting()).isEqualTo(reason);
+    partition.waits.setStateWait(null);
 
     assertThat(partition.phase()).isEqualTo(PartitionPhase.RESTORING);
   }
@@ -153,8 +153,8 @@ class PartitionStateTest {
 
   private InputRecord fetch(long offset) {
     var record = new SimulatedRecord(IN, offset, new byte[0]);
-    partition.enqueue(List.of(record), 0);
-    partition.moveTo(Position.at(offset + 1));
+    partition.input.enqueue(List.of(record), 0);
+    partition.input.moveTo(Position.at(offset + 1));
     return record;
   }
 }

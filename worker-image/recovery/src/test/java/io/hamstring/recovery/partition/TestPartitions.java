@@ -62,9 +62,9 @@ public final class TestPartitions {
   /** Adds records as a poll does. */
   public static void fetch(PartitionState partition, List<InputRecord> records, long nextOffset) {
     if (!records.isEmpty()) {
-      partition.enqueue(records, 0);
+      partition.input.enqueue(records, 0);
     }
-    partition.moveTo(Position.at(nextOffset));
+    partition.input.moveTo(Position.at(nextOffset));
   }
 
   /** The first records of the queue, as if a call had returned them. */
@@ -84,7 +84,7 @@ public final class TestPartitions {
     partitions.scheduler.beginRound();
     var turn = partitions.scheduler.next(1, Integer.MAX_VALUE, partition -> 1, now);
     if (turn != null) {
-      turn.partition().startCall(turn.call(), true, now);
+      turn.partition().calls.startCall(turn.call(), true, now);
     }
     return turn;
   }
@@ -94,7 +94,7 @@ public final class TestPartitions {
     var partition = partitions.callReturned(turn.partition().partition, turn.call()).orElseThrow();
     var batch = partition.firstBatch(turn.call(), turn.call().records.size(), 0);
     partition.batchFinished(batch, null, List.of());
-    partition.dropCalls();
+    partition.calls.dropCalls();
     return batch;
   }
 
@@ -103,7 +103,7 @@ public final class TestPartitions {
   }
 
   public static boolean waitsForService(PartitionState partition) {
-    return partition.waitsForService();
+    return partition.waits.waitsForService();
   }
 
   public static boolean hasFailedAlone(PartitionState partition, InputRecord record) {

@@ -122,7 +122,7 @@ class TimestampOrderTest {
   }
 
   private int position(Partition partition) {
-    return (int) assigned.find(partition).orElseThrow().position().offset();
+    return (int) assigned.find(partition).orElseThrow().input.position().offset();
   }
 
   private List<List<Long>> takeAll() {
