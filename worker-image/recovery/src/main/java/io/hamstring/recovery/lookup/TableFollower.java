@@ -254,29 +254,34 @@ final class TableFollower {
 
   private void checkEnded(EndOffsetCheck.Result result, long poll, long startedAt) {
     long now = context.nanos();
-    checkFailure = result instanceof EndOffsetCheck.Failed failed ? failed.failure() : null;
-    if (result instanceof EndOffsetCheck.Ends ends) {
-      checkDelay.succeeded();
-      checkedPoll = poll;
-      topicId = ends.topicId();
-      lastStableOffsets = ends.lastStableOffsets();
-      if (!lastStableOffsets.isEmpty()
-          && EndOffsetCheck.shorter(progress.positions(), lastStableOffsets).isEmpty()) {
-        caughtUpAt = startedAt;
+    checkFailure = null;
+    switch (result) {
+      case EndOffsetCheck.Ends ends -> endsFound(ends, poll, startedAt, now);
+      case EndOffsetCheck.HistoryChanged(var reason) -> reload(reason, now);
+      case EndOffsetCheck.Failed(var failure) -> {
+        checkFailure = failure;
+        needsCheck = true;
+        checkDelay.failed(now);
       }
-      retention = ends.retention();
-      isIncomplete = !source.settings().optional() && retention.incompletePartition().isPresent();
-      if (holdsExpiredRows(now)) {
-        expiredAt = now;
-        reload("Kafka has deleted records that it contains", now);
-      } else if (startedAt - renewedAt >= 0) {
-        addTarget(new Target(poll, ends.highWatermarks(), startedAt), now);
-      }
-    } else if (result instanceof EndOffsetCheck.HistoryChanged changed) {
-      reload(changed.reason(), now);
-    } else {
-      needsCheck = true;
-      checkDelay.failed(now);
+    }
+  }
+
+  private void endsFound(EndOffsetCheck.Ends ends, long poll, long startedAt, long now) {
+    checkDelay.succeeded();
+    checkedPoll = poll;
+    topicId = ends.topicId();
+    lastStableOffsets = ends.lastStableOffsets();
+    if (!lastStableOffsets.isEmpty()
+        && EndOffsetCheck.shorter(progress.positions(), lastStableOffsets).isEmpty()) {
+      caughtUpAt = startedAt;
+    }
+    retention = ends.retention();
+    isIncomplete = !source.settings().optional() && retention.incompletePartition().isPresent();
+    if (holdsExpiredRows(now)) {
+      expiredAt = now;
+      reload("Kafka has deleted records that it contains", now);
+    } else if (startedAt - renewedAt >= 0) {
+      addTarget(new Target(poll, ends.highWatermarks(), startedAt), now);
     }
   }
 

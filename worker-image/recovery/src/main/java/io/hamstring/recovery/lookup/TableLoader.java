@@ -108,15 +108,15 @@ final class TableLoader {
    * @param loadEnds the offsets at which the initial load is complete
    */
   Progress apply(TableClient.Read read, Map<Partition, Long> loadEnds, long maxBytes) {
-    if (read instanceof TableClient.ReadFailed failed) {
-      return progress(Stop.FAILED, failed.failure());
-    }
-    if (!(read instanceof TableClient.Rows rows)) {
-      return progress(Stop.POSITION_LOST, null);
-    }
-    fetched = rows;
-    applied = 0;
-    return applyFetched(loadEnds, maxBytes);
+    return switch (read) {
+      case TableClient.ReadFailed(var failure) -> progress(Stop.FAILED, failure);
+      case TableClient.PositionLost _ -> progress(Stop.POSITION_LOST, null);
+      case TableClient.Rows rows -> {
+        fetched = rows;
+        applied = 0;
+        yield applyFetched(loadEnds, maxBytes);
+      }
+    };
   }
 
   /** Ends a turn by applying the fetched records that are left. */

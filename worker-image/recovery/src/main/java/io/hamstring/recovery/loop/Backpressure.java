@@ -163,7 +163,8 @@ final class Backpressure {
   private void dropRecordsThatWait(ConsumerClient consumerClient) {
     for (var partitionState : assignedPartitions.all()) {
       partitionState
-          .input.cutQueue()
+          .input
+          .cutQueue()
           .ifPresent(next -> consumerClient.seek(partitionState.partition, next));
     }
   }

@@ -62,7 +62,10 @@ record ProcessingStep(
     poisonRecords.checkDeadLetterTopic(now);
     poisonRecords.retryAfterTrial(now);
     for (var state : partitions.all()) {
-      state.input.dropCorruptBatch().ifPresent(next -> startOffsets.readAgain(state.partition, next));
+      state
+          .input
+          .dropCorruptBatch()
+          .ifPresent(next -> startOffsets.readAgain(state.partition, next));
     }
     deliveryCheck.startIfDue(consumer, now);
     executor.collectResults(now);

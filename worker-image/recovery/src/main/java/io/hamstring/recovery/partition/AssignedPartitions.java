@@ -171,7 +171,8 @@ public final class AssignedPartitions {
         .records()
         .forEach(
             (partition, records) ->
-                find(partition).ifPresent(partitionState -> partitionState.input.enqueue(records, now)));
+                find(partition)
+                    .ifPresent(partitionState -> partitionState.input.enqueue(records, now)));
     pollResult
         .positions()
         .forEach(

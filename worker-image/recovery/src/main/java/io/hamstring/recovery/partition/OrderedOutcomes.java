@@ -50,7 +50,8 @@ final class OrderedOutcomes {
         now);
     if (queue.size() < queued) {
       lanes.removeFirst(calls.size());
-    } else if (!partition.series.hasRoomFor(1) && partition.waits.isBlockedAt(first.firstRecord())) {
+    } else if (!partition.series.hasRoomFor(1)
+        && partition.waits.isBlockedAt(first.firstRecord())) {
       // The partition is blocked at onPoison.maxConsecutive. Drop the outcomes of the later
       // records: their rejections have the same cause, and must not be applied after that cause is
       // fixed.

@@ -1,21 +1,7 @@
 package io.hamstring.recovery.partition;
 
-import io.hamstring.contract.offsets.OffsetMetadata;
-import io.hamstring.contract.report.WorkerReport.PartitionReport;
-import io.hamstring.contract.report.WorkerReport.PartitionWait;
-import io.hamstring.contract.report.WorkerReport.WaitReason;
-import io.hamstring.recovery.client.CommittedOffset;
-import io.hamstring.recovery.client.LogEnd;
-import io.hamstring.recovery.client.Position;
-import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.Batch;
-import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.Partition;
-import io.hamstring.stage.StateSnapshot;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Starts, sizes and ends the stage calls of one partition, and drains them when the partition must
@@ -35,7 +21,11 @@ public final class PartitionCalls {
 
   private Intake ownIntake = Intake.ALL;
 
-  PartitionCalls(PartitionState state, PartitionSettings settings, PartitionLifecycle lifecycle, CallSize callSize) {
+  PartitionCalls(
+      PartitionState state,
+      PartitionSettings settings,
+      PartitionLifecycle lifecycle,
+      CallSize callSize) {
     this.state = state;
     this.settings = settings;
     this.lifecycle = lifecycle;
@@ -89,7 +79,8 @@ public final class PartitionCalls {
   /** Starts the call that {@link CallScheduler} has chosen, and returns what the stage gets. */
   public Batch startCall(Call call, boolean mayReject, long now) {
     if (state.phase() == PartitionPhase.DRAINING || !state.isActive()) {
-      throw new IllegalStateException(state.partition + " cannot start a call while it is " + state.phase());
+      throw new IllegalStateException(
+          state.partition + " cannot start a call while it is " + state.phase());
     }
     lanes.started(call, state.waits.waitsForService(), now);
     state.queue().restartWait();
@@ -140,7 +131,8 @@ public final class PartitionCalls {
       return Optional.empty();
     }
     var record = call.firstRecord();
-    var failure = state.crashTracker.failureOf(record).or(() -> state.failures().takeRefusal(record));
+    var failure =
+        state.crashTracker.failureOf(record).or(() -> state.failures().takeRefusal(record));
     if (failure.isPresent()) {
       dropCalls();
     }

@@ -1,21 +1,9 @@
 package io.hamstring.recovery.partition;
 
-import io.hamstring.contract.offsets.OffsetMetadata;
-import io.hamstring.contract.report.WorkerReport.PartitionReport;
-import io.hamstring.contract.report.WorkerReport.PartitionWait;
-import io.hamstring.contract.report.WorkerReport.WaitReason;
-import io.hamstring.recovery.client.CommittedOffset;
-import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.Position;
-import io.hamstring.recovery.client.UnreadableRecords;
-import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.Partition;
-import io.hamstring.stage.StateSnapshot;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * The fetch position of one partition, and the operations that change it together with the queue of
@@ -109,7 +97,9 @@ public final class PartitionInput {
   }
 
   private boolean isPositionCommitted() {
-    return queue.isEmpty() && uncommitted.isEmpty() && position.offset() == state.offset.stateOffset();
+    return queue.isEmpty()
+        && uncommitted.isEmpty()
+        && position.offset() == state.offset.stateOffset();
   }
 
   /**

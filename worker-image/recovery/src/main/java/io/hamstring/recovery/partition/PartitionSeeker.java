@@ -296,7 +296,8 @@ final class PartitionSeeker {
         state.startAt(reset.change().to(), reset.metadata());
       }
       case Resume resume -> {
-        if (state.waits.isWaiting() || (foreignEpochs.contains(state) && state.input.position() == null)) {
+        if (state.waits.isWaiting()
+            || (foreignEpochs.contains(state) && state.input.position() == null)) {
           consumer.seek(state.partition, resume.position());
         }
         state.continueFrom(resume.position(), resume.metadata(), readableEnd);

@@ -2,14 +2,10 @@ package io.hamstring.recovery.partition;
 
 import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
-import io.hamstring.contract.report.WorkerReport.PartitionWait;
-import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.recovery.client.CommittedOffset;
-import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.Batch;
-import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StateSnapshot;
 import java.time.Instant;
@@ -18,10 +14,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * One assigned partition. It takes the partition through its {@linkplain PartitionPhase phases}, and
- * its batches from the queue to the commit. Fetching, stage calls and waits are the jobs of {@link
- * #input}, {@link #calls} and {@link #waits}. It exists from
- * the assignment until its last call has returned. Used by the loop thread only.
+ * One assigned partition. It takes the partition through its {@linkplain PartitionPhase phases},
+ * and its batches from the queue to the commit. Fetching, stage calls and waits are the jobs of
+ * {@link #input}, {@link #calls} and {@link #waits}. It exists from the assignment until its last
+ * call has returned. Used by the loop thread only.
  */
 public final class PartitionState {
 
@@ -160,7 +156,9 @@ public final class PartitionState {
     if (failures.isRewoundTo(committedAt.offset())) {
       forgetFailures();
     }
-    failures.resumeAt(committedAt.offset()).ifPresent(wait -> waits.waitFor(WaitSource.RECORD, wait));
+    failures
+        .resumeAt(committedAt.offset())
+        .ifPresent(wait -> waits.waitFor(WaitSource.RECORD, wait));
   }
 
   /** Starts from {@code chosen} after this position has been committed. */

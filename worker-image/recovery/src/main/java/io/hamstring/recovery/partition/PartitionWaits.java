@@ -1,22 +1,13 @@
 package io.hamstring.recovery.partition;
 
-import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.report.ProblemCode;
-import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
-import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.Position;
-import io.hamstring.recovery.client.UnreadableRecords;
-import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
-import io.hamstring.stage.Partition;
-import io.hamstring.stage.StateSnapshot;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * Begins and ends the waits of one partition, and chooses the reason to report. Used by the loop
@@ -33,7 +24,11 @@ public final class PartitionWaits {
   /** The request that delays the start, or null. Unlike other waits, it does not stop fetches. */
   private PartitionWait unansweredRequest;
 
-  PartitionWaits(PartitionState state, PartitionSettings settings, PartitionLifecycle lifecycle, CallSize callSize) {
+  PartitionWaits(
+      PartitionState state,
+      PartitionSettings settings,
+      PartitionLifecycle lifecycle,
+      CallSize callSize) {
     this.state = state;
     this.settings = settings;
     this.lifecycle = lifecycle;

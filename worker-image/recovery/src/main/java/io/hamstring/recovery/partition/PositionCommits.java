@@ -157,7 +157,8 @@ public final class PositionCommits {
     }
     if (hasRecords()) {
       return partition
-          .waits.blockingDeadLetter()
+          .waits
+          .blockingDeadLetter()
           .filter(blocking -> blocking.offset() > offset.committed().offset())
           .map(blocking -> offset.with(blocking, crashTracker.startMark()))
           .or(() -> crashTracker.markToCommit().map(this::atCommitted));

@@ -287,7 +287,8 @@ final class PartitionChangelog {
             ? restorer.restore(content, response.inputTag())
             : Optional.<StateMismatch>empty();
     if (mismatch.isEmpty()) {
-      partition.checkpoint.startLogging(topic, content, kept == null ? response.tail() : kept.changelog());
+      partition.checkpoint.startLogging(
+          topic, content, kept == null ? response.tail() : kept.changelog());
     }
     return mismatch;
   }

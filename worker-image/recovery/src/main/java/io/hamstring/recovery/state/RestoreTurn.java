@@ -84,14 +84,16 @@ final class RestoreTurn {
 
   private void checked(Partition changelog, ChangelogReader.Check check) {
     var scan = scans.get(changelog);
-    if (!(check instanceof ChangelogReader.Topic topic)) {
-      outcomes.put(changelog, new ChangelogScan.Failed(((ChangelogReader.Failure) check).cause()));
-    } else if (topic.id().equals(scan.request.knownId())) {
-      outcomes.put(changelog, new ChangelogScan.Finished(topic, null, null, null));
-    } else {
-      long room = scan.request.needsValues() ? freeBytes : budget;
-      scan.continueIn(topic, new LatestChanges.Room(room, budget / SPARE_DIVISOR, dropsExpired));
-      cursors.put(changelog, new Cursor(scan.position(), entry -> add(scan, entry)));
+    switch (check) {
+      case ChangelogReader.Failure(var cause) ->
+          outcomes.put(changelog, new ChangelogScan.Failed(cause));
+      case ChangelogReader.Topic topic when topic.id().equals(scan.request.knownId()) ->
+          outcomes.put(changelog, new ChangelogScan.Finished(topic, null, null, null));
+      case ChangelogReader.Topic topic -> {
+        long room = scan.request.needsValues() ? freeBytes : budget;
+        scan.continueIn(topic, new LatestChanges.Room(room, budget / SPARE_DIVISOR, dropsExpired));
+        cursors.put(changelog, new Cursor(scan.position(), entry -> add(scan, entry)));
+      }
     }
   }
 
@@ -192,9 +194,13 @@ final class RestoreTurn {
 
   private Outcome outcomeOf(
       Partition changelog, ChangelogReader.Read result, boolean hasAnyAdvanced) {
-    if (!(result instanceof Progress progress)) {
-      return new ChangelogScan.Failed(((ChangelogReader.Failure) result).cause());
-    }
+    return switch (result) {
+      case ChangelogReader.Failure(var cause) -> new ChangelogScan.Failed(cause);
+      case Progress progress -> outcomeAt(changelog, progress, hasAnyAdvanced);
+    };
+  }
+
+  private Outcome outcomeAt(Partition changelog, Progress progress, boolean hasAnyAdvanced) {
     if (isSharedMemoryFull() && progress.stop() != Stop.END) {
       return new ChangelogScan.Separated();
     }

@@ -290,19 +290,25 @@ public final class StateManager {
   }
 
   private void turnEnded(Assigned assignment, ChangelogScan.Outcome outcome, long freeBytes) {
-    boolean isFinished = outcome instanceof ChangelogScan.Finished;
-    if (assignment.restorer.needsSource()
-        && (isFinished || outcome instanceof ChangelogScan.Unfinished)) {
-      assignment.neededBytes = 0;
-    }
+    // The changelog's outcome can give the restorer its source.
+    long neededAfterProgress = assignment.restorer.needsSource() ? 0 : assignment.neededBytes;
     assignment.changelog.turnEnded(outcome, context.nanos());
-    if (outcome instanceof ChangelogScan.TooLarge tooLarge) {
-      waitForMemory(assignment, freeBytes, tooLarge.neededBytes());
-    } else if (isFinished) {
-      reporter.changelogSettings(
-          assigned.values().stream()
-              .flatMap(each -> each.changelog.settingsProblem().stream())
-              .findFirst());
+    switch (outcome) {
+      case ChangelogScan.Finished _ -> {
+        assignment.neededBytes = neededAfterProgress;
+        reporter.changelogSettings(
+            assigned.values().stream()
+                .flatMap(each -> each.changelog.settingsProblem().stream())
+                .findFirst());
+      }
+      case ChangelogScan.Unfinished _ -> assignment.neededBytes = neededAfterProgress;
+      case ChangelogScan.TooLarge(long neededBytes) ->
+          waitForMemory(assignment, freeBytes, neededBytes);
+      case ChangelogScan.Failed _,
+          ChangelogScan.Postponed _,
+          ChangelogScan.Separated _,
+          ChangelogScan.Truncated _,
+          ChangelogScan.Unverified _ -> {}
     }
     assignment.updateWait();
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.commit.ProcessedBatch;
-import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.simulation.SimulatedRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.ProcessorUnavailableException;

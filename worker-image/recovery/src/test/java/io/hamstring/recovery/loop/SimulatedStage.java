@@ -17,7 +17,6 @@ import io.hamstring.recovery.client.HeapSize;
 import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.lookup.TableSource;
-import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
@@ -242,7 +241,8 @@ final class SimulatedStage {
     for (var worker : workers) {
       var partitions = worker.processingLoop.partitions().all();
       long limit = setup.memoryBudget().records() + LARGEST_POLL;
-      long allowance = partitions.stream().allMatch(each -> each.input.isPaused()) ? LATE_RESULTS : 0;
+      long allowance =
+          partitions.stream().allMatch(each -> each.input.isPaused()) ? LATE_RESULTS : 0;
       long fetched = partitions.stream().mapToLong(one -> one.load().uncommittedBytes()).sum();
       long used = worker.processingLoop.usedMemory();
       if (fetched > limit || used > limit + allowance) {

@@ -65,7 +65,8 @@ class PartitionStateTest {
     var good = fetch(0);
     var batch = TestPartitions.finish(partitions, TestPartitions.startCall(partitions, 0));
     fetch(1);
-    partition.waits.block(new PartitionWait(WaitReason.POISON_RECORD, 1, "poison", Instant.EPOCH), 0);
+    partition.waits.block(
+        new PartitionWait(WaitReason.POISON_RECORD, 1, "poison", Instant.EPOCH), 0);
 
     partition.requeue(List.of());
     assertThat(TestPartitions.startCall(partitions, 0)).as("no record was requeued").isNull();

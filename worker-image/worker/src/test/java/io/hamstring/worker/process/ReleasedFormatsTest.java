@@ -83,7 +83,8 @@ class ReleasedFormatsTest {
 
   private static void assertContains(JsonNode actual, JsonNode expected, String path) {
     if (expected.isObject()) {
-      expected.properties()
+      expected
+          .properties()
           .forEach(
               field ->
                   assertContains(
