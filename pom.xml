@@ -65,7 +65,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- Not every Maven mirror has all modules of later versions. -->
     <cel.version>0.15.0</cel.version>
-    <!-- Version 8 uses Jackson 3, and the operator framework requires Jackson 2. -->
+    <!-- Not every Maven mirror has all modules of 7.9.1. Version 8 uses Jackson 3, and the operator framework requires Jackson 2. -->
     <fabric8.version>7.9.0</fabric8.version>
     <!-- Not every Maven mirror has later versions, and this one works with the client above. -->
     <kube-api-test.version>7.6.1</kube-api-test.version>
@@ -73,8 +73,12 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <guava.version>33.8.0-jre</guava.version>
     <helm-java.version>0.0.21</helm-java.version>
+    <httpclient.version>5.7</httpclient.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <jackson.version>2.23.1</jackson.version>
-    <josdk.version>5.2.3</josdk.version>
+    <josdk.version>5.5.0</josdk.version>
+    <!-- Not every Maven mirror has later versions of this thin module, and it works with the core above. -->
+    <josdk-bundle.version>5.2.3</josdk-bundle.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.10</logback.version>
@@ -126,12 +130,33 @@
       <dependency>
         <groupId>io.javaoperatorsdk</groupId>
         <artifactId>operator-framework</artifactId>
+        <version>${josdk-bundle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>operator-framework-core</artifactId>
         <version>${josdk.version}</version>
       </dependency>
       <dependency>
         <groupId>io.javaoperatorsdk</groupId>
         <artifactId>micrometer-support</artifactId>
         <version>${josdk.version}</version>
+      </dependency>
+      <!-- The sidecar client and the AWS login must use the same version. -->
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>

@@ -52,11 +52,9 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- The AWS login brings the same version. -->
     <dependency>
       <groupId>org.apache.httpcomponents.core5</groupId>
       <artifactId>httpcore5</artifactId>
-      <version>5.4.3</version>
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>

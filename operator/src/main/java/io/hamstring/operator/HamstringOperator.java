@@ -20,8 +20,10 @@ import io.hamstring.operator.webhook.runtime.ValidatingWebhook;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
+import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.monitoring.micrometer.MicrometerMetrics;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -123,9 +125,7 @@ public final class HamstringOperator implements AutoCloseable {
         .withCloseClientOnStop(false)
         .withConcurrentReconciliationThreads(RECONCILE_THREADS)
         .withUseSSAToPatchPrimaryResource(true)
-        .withParseResourceVersions(true)
-        // Series per pipeline would remain after its deletion.
-        .withMetrics(MicrometerMetrics.withoutPerResourceMetrics(registry))
+        .withMetrics(frameworkMetrics(registry))
         // The operator never changes cached objects, and each poll reads every Deployment.
         .withCloneSecondaryResourcesWhenGettingFromCache(false)
         // Keep trying to watch a namespace without permissions, and start with the others.
@@ -137,13 +137,19 @@ public final class HamstringOperator implements AutoCloseable {
           LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(LEASE)
               .withLeaseNamespace(settings.namespace())
               .withIdentity(settings.leaseHolder())
-              // Otherwise the framework calls System.exit also during a normal shutdown, and then
-              // waits for itself.
-              .withExitOnStopLeading(false)
               .withLeaderCallbacks(
                   new LeaderCallbacks(this::onLeaseWon, this::onLeaseLost, this::onNewLeader))
               .build());
     }
+  }
+
+  /**
+   * The framework's metrics, without series per pipeline, which would remain after its deletion.
+   * The successor of this class renames the series that alerts and dashboards query.
+   */
+  @SuppressWarnings("removal")
+  public static Metrics frameworkMetrics(MeterRegistry registry) {
+    return MicrometerMetrics.withoutPerResourceMetrics(registry);
   }
 
   private boolean isElected() {

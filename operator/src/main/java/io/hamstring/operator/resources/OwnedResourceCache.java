@@ -114,8 +114,8 @@ public final class OwnedResourceCache {
 
   /**
    * A store of {@link ObjectCompactor compact objects}; null for the framework's own store. If it
-   * watches several namespaces, JOSDK 5.2.3 has one informer for each and gives all of them the
-   * same store, in which each deletes what is not in its own namespace.
+   * watches several namespaces, JOSDK has one informer for each and gives all of them the same
+   * store, in which each deletes what is not in its own namespace.
    */
   public static <R extends HasMetadata> ItemStore<R> itemStore(
       Set<String> namespaces, KubernetesClient client) {

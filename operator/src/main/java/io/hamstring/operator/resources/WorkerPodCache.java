@@ -124,6 +124,7 @@ public final class WorkerPodCache implements ObjectCache, PodLookup, StagePodSou
    * False while the API server refuses or does not answer the watch of this namespace's pods. The
    * cache then lacks new pods, and keeps deleted ones.
    */
+  @SuppressWarnings("removal") // The framework offers no other way to see an interrupted watch.
   public boolean isWatching(String namespace) {
     // An informer that has yet to be created has not failed.
     if (source == null) {

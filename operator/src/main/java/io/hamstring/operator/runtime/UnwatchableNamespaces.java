@@ -96,10 +96,11 @@ public final class UnwatchableNamespaces implements AutoCloseable {
                 Boolean::logicalAnd));
   }
 
+  @SuppressWarnings("removal") // The status of an informer ignores an interrupted watch.
   private void check() {
     var now = new HashMap<InformerHealthIndicator, Integer>();
     informers()
-        .filter(informer -> informer.getStatus() != Status.HEALTHY)
+        .filter(informer -> informer.getStatus() != Status.HEALTHY || !informer.isWatching())
         .forEach(informer -> now.put(informer, failures.getOrDefault(informer, 0) + 1));
     failures = now;
     var before = unwatchable;

@@ -140,6 +140,24 @@ class UntouchedPipelinesTest {
   }
 
   @Test
+  void frameworkMetricsKeepTheNamesAndLabelsThatAlertsAndDashboardsQuery() {
+    create("alerter", "");
+
+    eventually(
+        () ->
+            assertThat(
+                    OperatorHttp.metrics(operator)
+                        .lines()
+                        .map(line -> line.replaceAll("=\"[^\"]*\"| \\S+$", "")))
+                .contains(
+                    "operator_sdk_reconciliations_queue_size_hamstringpipeline{group,kind,version}",
+                    "operator_sdk_reconciliations_executions_hamstringpipeline{group,kind,version}",
+                    "operator_sdk_reconciliations_success_total{group,kind,scope,version}",
+                    "operator_sdk_events_received_total{action,event,group,kind,scope,version}",
+                    "operator_sdk_controllers_execution_reconcile_seconds_bucket{controller,resource_group,resource_kind,resource_scope,resource_version,le}"));
+  }
+
+  @Test
   void foreignResourceIsNotOverwritten() {
     var theirs =
         new ConfigMapBuilder()

@@ -21,6 +21,7 @@ class LivenessCheckTest {
     }
 
     @Override
+    @SuppressWarnings("removal")
     public boolean isWatching() {
       return false;
     }

@@ -22,7 +22,6 @@ import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.recovery.context.LoopObserver;
 import io.hamstring.stage.Partition;
-import io.javaoperatorsdk.operator.monitoring.micrometer.MicrometerMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.File;
@@ -219,8 +218,8 @@ final class ExportedMetrics implements AutoCloseable {
     var pipeline = new HamstringPipeline();
     pipeline.getMetadata().setName("minimal");
     pipeline.getMetadata().setNamespace("default");
-    MicrometerMetrics.withoutPerResourceMetrics(registry)
-        .failedReconciliation(pipeline, new IllegalStateException("planted"), Map.of());
+    HamstringOperator.frameworkMetrics(registry)
+        .reconciliationFailed(pipeline, null, new IllegalStateException("planted"), Map.of());
     registry.timer("hamstring_fencing", "result", "removed").record(Duration.ofSeconds(1));
     var report = URI.create("http://" + worker.address() + ":8080/report");
     new LoopMeters(registry, new WorkerClient(TIMEOUT).fetchReport(report).join())
