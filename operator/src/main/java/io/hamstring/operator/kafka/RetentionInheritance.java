@@ -1,9 +1,16 @@
 package io.hamstring.operator.kafka;
 
+import static io.hamstring.operator.kafka.TopicConfigs.CLEANUP;
+import static io.hamstring.operator.kafka.TopicConfigs.RETENTION;
+import static io.hamstring.operator.kafka.TopicConfigs.SIZE_LIMIT;
+
+import io.hamstring.operator.kafka.BrokerDefaults.Default;
 import io.hamstring.operator.spec.RequiredTopic;
-import java.time.Duration;
 import java.util.Collection;
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -13,18 +20,19 @@ import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 /**
  * Gives new output topics at least the retention of their upstream topics. Output records keep the
  * timestamps of their input, so a shorter retention would delete the output of a backlog. Size
- * limits and compaction are not inherited, because they could delete unprocessed records.
+ * limits and compaction are not inherited, because they could delete unprocessed records. Dead
+ * letters wait for a person, so their topics have no limit.
  */
 final class RetentionInheritance {
 
-  /**
-   * Kafka's default retention, which is assumed if the brokers do not report theirs. Without this
-   * assumption, an input with a short retention would shorten the new topic's retention.
-   */
-  private static final Duration KAFKA_DEFAULT = Duration.ofDays(7);
+  private static final Set<ConfigSource> OF_BROKERS =
+      EnumSet.of(
+          ConfigSource.DEFAULT_CONFIG,
+          ConfigSource.STATIC_BROKER_CONFIG,
+          ConfigSource.DYNAMIC_BROKER_CONFIG,
+          ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
 
-  private static final String SIZE_LIMIT = "retention.bytes";
-  private static final String CLEANUP = "cleanup.policy";
+  private static final String NO_LIMIT = "-1";
   private static final String TIERED_STORAGE = "remote.storage.enable";
 
   /**
@@ -35,7 +43,10 @@ final class RetentionInheritance {
   private static final int MAX_NAMED_LIMITS = 4;
 
   private final PartialResults<String, Config> sources;
-  private final long defaultMillis;
+  private final BrokerDefaults defaults;
+
+  /** The missing topics that will keep their records forever. */
+  private final Set<String> newUnlimited;
 
   /** Reads the retention of the sources of these missing topics. */
   RetentionInheritance(Admin admin, Collection<RequiredTopic> missing, BrokerDefaults defaults) {
@@ -44,17 +55,21 @@ final class RetentionInheritance {
                 admin,
                 missing.stream().flatMap(RetentionInheritance::sourcesOf).distinct().toList())
             .join();
-    this.defaultMillis =
-        sources.succeeded().isEmpty()
-            ? 0
-            : defaults
-                .config()
-                .flatMap(TopicConfigs::retentionMillis)
-                .orElse(KAFKA_DEFAULT.toMillis());
+    this.defaults = defaults;
+    this.newUnlimited =
+        missing.stream()
+            .filter(
+                topic -> keepsDeadLetters(topic) || NO_LIMIT.equals(topic.config().get(RETENTION)))
+            .map(RequiredTopic::name)
+            .collect(Collectors.toSet());
+  }
+
+  private static boolean keepsDeadLetters(RequiredTopic topic) {
+    return topic.holdsDeadLetters() && !topic.config().containsKey(RETENTION);
   }
 
   private static Stream<String> sourcesOf(RequiredTopic topic) {
-    return topic.config().containsKey(TopicConfigs.RETENTION)
+    return topic.holdsDeadLetters() || topic.config().containsKey(RETENTION)
         ? Stream.empty()
         : topic.retentionSources().stream();
   }
@@ -78,7 +93,9 @@ final class RetentionInheritance {
 
   /** The warning for a new topic that keeps records for longer than the brokers' default. */
   Optional<TopicWarning> growthWarningFor(RequiredTopic topic) {
-    return inheritedBy(topic).map(retention -> longerRetention(topic, retention));
+    return longestUpstreamOf(topic)
+        .filter(millis -> millis > defaultRetention().value())
+        .map(millis -> longerRetention(topic, textOf(millis)));
   }
 
   private static Optional<String> refusalOf(Exception failure) {
@@ -90,13 +107,43 @@ final class RetentionInheritance {
     return sourcesOf(topic).flatMap(source -> sources.failureOf(source).stream());
   }
 
-  /** The inherited value of {@code retention.ms}; empty if the brokers' default is long enough. */
-  Optional<String> inheritedBy(RequiredTopic topic) {
+  /** The retention settings to add to those of the spec; empty if the brokers' defaults suffice. */
+  Map<String, String> settingsOf(RequiredTopic topic) {
+    if (keepsDeadLetters(topic)) {
+      return topic.config().containsKey(SIZE_LIMIT)
+          ? Map.of(RETENTION, NO_LIMIT)
+          : Map.of(RETENTION, NO_LIMIT, SIZE_LIMIT, NO_LIMIT);
+    }
+    return longestUpstreamOf(topic)
+        .flatMap(millis -> defaultRetention().overrideFor(millis))
+        .map(millis -> Map.of(RETENTION, textOf(millis)))
+        .orElse(Map.of());
+  }
+
+  private Optional<Long> longestUpstreamOf(RequiredTopic topic) {
     return sourcesOf(topic)
-        .flatMap(source -> sources.of(source).flatMap(TopicConfigs::retentionMillis).stream())
-        .max(Long::compare)
-        .filter(millis -> millis > defaultMillis)
-        .map(millis -> millis == TopicConfigs.UNLIMITED ? "-1" : millis.toString());
+        .flatMap(
+            source ->
+                newUnlimited.contains(source)
+                    ? Stream.of(TopicConfigs.UNLIMITED)
+                    : sources.of(source).flatMap(TopicConfigs::retentionMillis).stream())
+        .max(Long::compare);
+  }
+
+  /** An upstream topic without an override gives a better estimate than the controller. */
+  private Default defaultRetention() {
+    var reported = defaults.retention();
+    return sources.succeeded().values().stream()
+        .filter(config -> reported.isEstimate() && config.get(RETENTION) != null)
+        .filter(config -> OF_BROKERS.contains(config.get(RETENTION).source()))
+        .flatMap(config -> TopicConfigs.number(config, RETENTION).stream())
+        .findFirst()
+        .map(millis -> new Default(millis < 0 ? TopicConfigs.UNLIMITED : millis, true))
+        .orElse(reported);
+  }
+
+  private static String textOf(long millis) {
+    return millis == TopicConfigs.UNLIMITED ? NO_LIMIT : Long.toString(millis);
   }
 
   private TopicWarning longerRetention(RequiredTopic topic, String retention) {
@@ -113,14 +160,14 @@ final class RetentionInheritance {
     return new TopicWarning(
         topic,
         "RetentionInherited",
-        ("created with the input's retention, retention.ms=%s%s, instead of the brokers' default of"
-                + " %s%s. Check that the brokers have enough disk space, or set retention.ms or"
+        ("created with the input's retention, retention.ms=%s%s, instead of the brokers' default"
+                + "%s%s. Check that the brokers have enough disk space, or set retention.ms or"
                 + " retention.bytes in spec.kafka.topics.config for new topics and with"
                 + " kafka-configs.sh for existing ones. A limit can delete unprocessed records")
             .formatted(
                 retention,
-                retention.equals("-1") ? " (unlimited)" : "",
-                defaultMillis,
+                retention.equals(NO_LIMIT) ? " (unlimited)" : "",
+                defaultRetention().isEstimate() ? "" : " of " + defaultRetention().value(),
                 limits.isEmpty() ? "" : omitted));
   }
 

@@ -14,6 +14,8 @@ import org.apache.kafka.common.config.ConfigResource;
 public final class TopicConfigs {
 
   static final String RETENTION = "retention.ms";
+  static final String SIZE_LIMIT = "retention.bytes";
+  static final String CLEANUP = "cleanup.policy";
 
   /** The retention of a topic that keeps records forever. */
   public static final long UNLIMITED = Long.MAX_VALUE;
@@ -35,11 +37,12 @@ public final class TopicConfigs {
   }
 
   /**
-   * How long the topic keeps records. A topic that is only compacted ignores its {@code
-   * retention.ms}.
+   * How long the topic keeps records. A topic whose cleanup policy is {@code compact} or empty
+   * ignores its {@code retention.ms}.
    */
   public static Optional<Long> retentionMillis(Config config) {
-    if (text(config, "cleanup.policy").strip().equals("compact")) {
+    var policy = config.get(CLEANUP);
+    if (policy != null && policy.value() != null && !policy.value().contains("delete")) {
       return Optional.of(UNLIMITED);
     }
     return number(config, RETENTION).map(millis -> millis < 0 ? UNLIMITED : millis);
@@ -50,10 +53,10 @@ public final class TopicConfigs {
    * retention.ms=1000}; empty if there is none.
    */
   public static Optional<String> deletionLimit(Config config) {
-    if (!text(config, "cleanup.policy").contains("delete")) {
+    if (!text(config, CLEANUP).contains("delete")) {
       return Optional.empty();
     }
-    return Stream.of(RETENTION, "retention.bytes")
+    return Stream.of(RETENTION, SIZE_LIMIT)
         .filter(name -> number(config, name).orElse(-1L) >= 0)
         .findFirst()
         .map(name -> name + "=" + text(config, name));

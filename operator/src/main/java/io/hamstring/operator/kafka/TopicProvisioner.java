@@ -211,7 +211,12 @@ public record TopicProvisioner(Admin admin, Consumer<TopicWarning> warnings, Set
     retention
         .refusalFor(topic)
         .ifPresent(cause -> warnings.accept(TopicWarning.defaultRetention(topic, cause)));
-    if (request.omits(TopicConfigs.RETENTION)) {
+    if (topic.holdsDeadLetters()) {
+      Stream.of(TopicConfigs.RETENTION, TopicConfigs.SIZE_LIMIT)
+          .filter(request::omits)
+          .findFirst()
+          .ifPresent(refused -> warnings.accept(TopicWarning.expiringDeadLetters(topic, refused)));
+    } else if (request.omits(TopicConfigs.RETENTION)) {
       warnings.accept(TopicWarning.defaultRetention(topic, "Kafka refused the inputs' retention"));
     } else {
       retention.growthWarningFor(topic).ifPresent(warnings);

@@ -1,11 +1,11 @@
 package io.hamstring.operator.kafka;
 
 import io.hamstring.operator.spec.RequiredTopic;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
@@ -26,25 +26,32 @@ record TopicRequest(
   /** With fewer replicas, a second in-sync replica would stop writes during each broker restart. */
   private static final int REPLICAS_FOR_TWO_IN_SYNC = 3;
 
+  private static final List<String> LEAST_IMPORTANT_FIRST =
+      List.of(TopicConfigs.SIZE_LIMIT, MIN_IN_SYNC, TopicConfigs.RETENTION);
+
   /** The first attempt with this number of replicas. */
   static TopicRequest of(
       RequiredTopic topic, int replicas, RetentionInheritance retention, BrokerDefaults brokers) {
-    Map<String, String> inherited =
-        retention
-            .inheritedBy(topic)
-            .map(millis -> Map.of(TopicConfigs.RETENTION, millis))
-            .orElse(Map.of());
-    Map<String, String> inSync =
-        replicas >= REPLICAS_FOR_TWO_IN_SYNC
-                && !topic.config().containsKey(MIN_IN_SYNC)
-                && brokers.config().flatMap(all -> TopicConfigs.number(all, MIN_IN_SYNC)).orElse(1L)
-                    < 2
-            ? Map.of(MIN_IN_SYNC, "2")
-            : Map.of();
-    var defaults = new HashMap<>(inherited);
-    defaults.putAll(inSync);
-    var attempts = Stream.of(defaults, inherited, inSync, Map.<String, String>of());
-    return new TopicRequest(topic, replicas, defaults, attempts.distinct().toList());
+    var defaults = new HashMap<>(retention.settingsOf(topic));
+    if (replicas >= REPLICAS_FOR_TWO_IN_SYNC && !topic.config().containsKey(MIN_IN_SYNC)) {
+      brokers
+          .minInSyncReplicas()
+          .overrideFor(2)
+          .ifPresent(count -> defaults.put(MIN_IN_SYNC, count.toString()));
+    }
+    var attempts = new ArrayList<Map<String, String>>(List.of(defaults));
+    for (var setting : LEAST_IMPORTANT_FIRST) {
+      if (defaults.containsKey(setting)) {
+        attempts.addAll(attempts.stream().map(attempt -> without(setting, attempt)).toList());
+      }
+    }
+    return new TopicRequest(topic, replicas, defaults, attempts);
+  }
+
+  private static Map<String, String> without(String setting, Map<String, String> settings) {
+    var rest = new HashMap<>(settings);
+    rest.remove(setting);
+    return rest;
   }
 
   /** The attempt with fewer of the operator's defaults; empty if this one has none. */

@@ -71,6 +71,15 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
             .formatted(partitions, topic.partitions(), cause));
   }
 
+  static TopicWarning expiringDeadLetters(RequiredTopic topic, String refused) {
+    return new TopicWarning(
+        topic,
+        "DeadLetterRetentionRefused",
+        ("created with the brokers' default %1$s, because Kafka refused %1$s=-1, so dead letters"
+                + " can expire; set the highest value that Kafka accepts with kafka-configs.sh")
+            .formatted(refused));
+  }
+
   static TopicWarning defaultRetention(RequiredTopic topic, String cause) {
     return new TopicWarning(
         topic,

@@ -13,6 +13,7 @@ import java.util.Map;
  *     keep the timestamp of their input, so a new topic needs at least the retention of these.
  * @param pipelineInputs the topics that the pipeline reads. If one exists with a given replication
  *     factor, the cluster has enough brokers for it.
+ * @param holdsDeadLetters whether it is the dead-letter topic of a stage
  */
 public record RequiredTopic(
     String name,
@@ -21,7 +22,8 @@ public record RequiredTopic(
     Map<String, String> config,
     Growth growth,
     List<String> retentionSources,
-    List<String> pipelineInputs) {
+    List<String> pipelineInputs,
+    boolean holdsDeadLetters) {
 
   /** New partitions move keys away from the state that a stage has for them. */
   public enum Growth {
@@ -36,6 +38,26 @@ public record RequiredTopic(
     config = Map.copyOf(config);
     retentionSources = List.copyOf(retentionSources);
     pipelineInputs = List.copyOf(pipelineInputs);
+  }
+
+  /** A topic that is not a dead-letter topic. */
+  public RequiredTopic(
+      String name,
+      int partitions,
+      short replicationFactor,
+      Map<String, String> config,
+      Growth growth,
+      List<String> retentionSources,
+      List<String> pipelineInputs) {
+    this(
+        name,
+        partitions,
+        replicationFactor,
+        config,
+        growth,
+        retentionSources,
+        pipelineInputs,
+        false);
   }
 
   /** A topic whose replication factor depends on no other topic. */

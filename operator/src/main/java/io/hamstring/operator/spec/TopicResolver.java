@@ -31,11 +31,13 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
     var read = new HashSet<String>();
     var tables = new HashSet<String>();
     var outputs = new HashSet<String>();
+    var deadLetters = new HashSet<String>();
     var inputsByOutput = new HashMap<String, Set<String>>();
     for (var node : graph.nodes()) {
       var inputs = graph.inputsOf(node);
       own.addAll(graph.topicsBetweenStages(node));
       read.addAll(inputs);
+      node.deadLetterTopic().ifPresent(deadLetters::add);
       graph.outputsOf(node).forEach(output -> outputs.add(output.topic()));
       node.lookupTables().forEach(table -> tables.add(StageGraph.Node.topicOf(table)));
       Stream.concat(
@@ -65,7 +67,8 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
                         read.contains(name) || outputs.contains(name)
                             ? upstreamOf(name, inputsByOutput)
                             : List.of(),
-                        pipelineInputs))
+                        pipelineInputs,
+                        deadLetters.contains(name)))
         .toList();
   }
 

@@ -12,6 +12,7 @@ import io.hamstring.operator.kafka.ChangelogProvisioner;
 import io.hamstring.operator.kafka.ChangelogSettingsCheck;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.TestClusterResults;
 import io.hamstring.operator.kafka.TopicProvisioner;
 import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure;
 import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure.Operation;
@@ -37,9 +38,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -83,11 +85,11 @@ class ChangelogProvisionerTest {
     return new CreateTopicsResult(Map.of(CHANGELOG, answer)) {};
   }
 
-  /** The result of a validate-only request. */
-  private static CreateTopicsResult brokerDefaults() {
+  /** The broker requires two in-sync replicas. */
+  private static DescribeConfigsResult brokerConfig() {
     var config = new Config(List.of(new ConfigEntry("min.insync.replicas", "2")));
-    var topic = new CreateTopicsResult.TopicMetadataAndConfig(Uuid.ZERO_UUID, 1, 3, config);
-    return new CreateTopicsResult(Map.of(CHANGELOG, KafkaFuture.completedFuture(topic))) {};
+    var broker = new ConfigResource(ConfigResource.Type.BROKER, "0");
+    return new DescribeConfigsResult(Map.of(broker, KafkaFuture.completedFuture(config))) {};
   }
 
   /** Polls two brokers that lack the changelog, and returns what the operator could not do. */
@@ -118,9 +120,11 @@ class ChangelogProvisionerTest {
                 Admin.class.getClassLoader(),
                 new Class<?>[] {Admin.class},
                 (proxy, method, arguments) ->
-                    arguments.length == 1
-                        ? create((Collection<?>) arguments[0])
-                        : brokerDefaults());
+                    switch (method.getName()) {
+                      case "describeCluster" -> TestClusterResults.withBrokers(1);
+                      case "describeConfigs" -> brokerConfig();
+                      default -> create((Collection<?>) arguments[0]);
+                    });
     var failures =
         new HashMap<>(
             Map.of(
