@@ -67,19 +67,26 @@ public record WorkerPodOverrides(
 
   /**
    * Merges objects field by field, and lists by the names of their entries. Where both set the
-   * same, {@code own} wins; it also replaces lists without names.
+   * same, {@code own} wins; it also replaces lists without names. Environment variables follow
+   * those that they refer to.
    */
   public static JsonNode merge(JsonNode common, JsonNode own) {
+    return merge("", common, own);
+  }
+
+  private static JsonNode merge(String name, JsonNode common, JsonNode own) {
     if (common.isObject() && own.isObject()) {
       var merged = (ObjectNode) common.deepCopy();
       own.properties()
           .forEach(
               field ->
-                  merged.set(field.getKey(), merge(common.path(field.getKey()), field.getValue())));
+                  merged.set(
+                      field.getKey(),
+                      merge(field.getKey(), common.path(field.getKey()), field.getValue())));
       return merged;
     }
     return common.isArray() && own.isArray() && isKeyed(common) && isKeyed(own)
-        ? mergeByKey(common, own)
+        ? mergeByKey(name, common, own)
         : own;
   }
 
@@ -100,10 +107,13 @@ public record WorkerPodOverrides(
         .orElse("");
   }
 
-  private static JsonNode mergeByKey(JsonNode common, JsonNode own) {
+  private static JsonNode mergeByKey(String name, JsonNode common, JsonNode own) {
     Map<String, JsonNode> entries = new LinkedHashMap<>();
     common.forEach(entry -> entries.put(keyOf(entry), entry));
     own.forEach(entry -> entries.put(keyOf(entry), entry));
-    return JsonNodeFactory.instance.arrayNode().addAll(entries.values());
+    var merged = List.copyOf(entries.values());
+    return JsonNodeFactory.instance
+        .arrayNode()
+        .addAll(name.equals("env") ? VariableOrder.of(merged, List.of(common, own)) : merged);
   }
 }

@@ -2,8 +2,10 @@ package io.hamstring.operator.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -67,11 +69,58 @@ class PodSpecMergerTest {
                 .build());
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          override refers to a new variable | URL=db         | USER=ada URL=$(USER)    | USER URL
+          order of one template is kept     | URL=db         | URL=$(USER) USER=ada    | URL USER
+          override refers to a later one    | URL=db USER=a  | URL=$(USER)             | USER URL
+          pipeline refers to the stage      | URL=$(USER)    | USER=ada                | USER URL
+          chain                             | C=1 B=1        | A=1 B=$(A) C=$(B)       | A B C
+          moved variable keeps its readers  | A=1 B=$(A)     | X=1 A=$(X)              | X A B
+          reader is listed before it        | A=1 B=1        | X=1 B=$(A) A=$(X)       | X A B
+          repeated in one template          | Z=1            | A=1 B=1 A=$(B)          | Z B A
+          escaped dollar before a reference | URL=db         | USER=ada URL=$$$(USER)  | USER URL
+          no reference                      | A=1 B=1        | C=1 A=2                 | A B C
+          reference is in order             | A=1 B=1 C=1    | B=$(A)                  | A B C
+          escaped reference                 | URL=db         | USER=ada URL=$$(USER)   | URL USER
+          reference to envFrom              | A=1 B=1        | A=$(OTHER)              | A B
+          value of envFrom is saved         | OLD=$(A) A=new | B=1                     | OLD A B
+          reference to itself               | A=1 B=1        | A=$(A)                  | A B
+          cycle                             | A=1 B=$(A) C=1 | A=$(B)                  | A B C
+          """)
+  void variableMovesOnlyToFollowThoseThatItRefersTo(
+      String name, String ofPipeline, String ofStage, String order) {
+    var spec =
+        """
+        kafka: {bootstrapServers: 'kafka:9092'}
+        template: {env: %s}
+        stages: [{name: in, type: logserver, outputs: {topics: [out]}, template: {env: %s}}]
+        """
+            .formatted(variables(ofPipeline), variables(ofStage));
+
+    var worker = pod(TestSpecs.resolve(spec).pipeline().orElseThrow()).getContainers().getFirst();
+
+    assertThat(worker.getEnv())
+        .extracting(EnvVar::getName)
+        .filteredOn(variable -> !variable.startsWith("HAMSTRING_"))
+        .containsExactly(order.split(" "));
+  }
+
+  private static String variables(String assignments) {
+    return "[" + assignments.replaceAll("(\\w+)=(\\S+)", "{name: $1, value: '$2'},") + "]";
+  }
+
   private static PodSpec pod(String settings) {
-    var pipeline =
+    return pod(
         TestSpecs.with("/stages", "[{name: in, type: logserver, " + settings + "}]")
             .pipeline()
-            .orElseThrow();
+            .orElseThrow());
+  }
+
+  private static PodSpec pod(Pipeline pipeline) {
     return DesiredResources.of(pipeline, WorkerImage.of("worker"), Optional.empty()).stream()
         .filter(Deployment.class::isInstance)
         .map(Deployment.class::cast)
