@@ -105,7 +105,9 @@ record WorkerPodDefaults(
         .withReadOnlyRootFilesystem(true)
         .endSecurityContext()
         .withTerminationMessagePath(TERMINATION_LOG)
-        .withTerminationMessagePolicy("File")
+        // The worker writes a termination message as soon as it runs, so the kubelet reports the
+        // log only for a JVM that failed to start. That log cannot contain records.
+        .withTerminationMessagePolicy("FallbackToLogsOnError")
         // Allows two minutes for JVM startup on a busy node.
         .withStartupProbe(probe("/livez", 2, 60))
         .withLivenessProbe(livenessProbe())

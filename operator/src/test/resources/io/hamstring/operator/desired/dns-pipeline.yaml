@@ -207,7 +207,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -470,7 +470,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -731,7 +731,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -994,7 +994,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -1258,7 +1258,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -1522,7 +1522,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -1784,7 +1784,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"

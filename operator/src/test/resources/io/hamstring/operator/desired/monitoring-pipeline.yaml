@@ -209,7 +209,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -472,7 +472,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"
@@ -754,7 +754,7 @@ spec:
           periodSeconds: 2
           timeoutSeconds: 5
         terminationMessagePath: "/dev/termination-log"
-        terminationMessagePolicy: "File"
+        terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
         - mountPath: "/etc/hamstring"
           name: "config"

@@ -97,8 +97,9 @@ public final class WorkerMain implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    MemoryLimitCheck.warning("JDK_JAVA_OPTIONS in template.env").ifPresent(LOG::warn);
     var pod = new PodEnvironment(variables);
+    pod.writeEmptyTerminationMessage();
+    MemoryLimitCheck.warning("JDK_JAVA_OPTIONS in template.env").ifPresent(LOG::warn);
     try {
       var settings = configFile().settings();
       return new WorkerProcess(settings, pod, Clock.systemUTC(), UnaryOperator.identity())

@@ -44,11 +44,35 @@ final class PodTemplates {
     var before = SecretsStamp.of(live.orElse(desired));
     var template = withVersion(desired, lastRestart, before.revision());
     var hasNewValues = !before.hash().equals(SecretsStamp.of(desired).hash());
-    return outdated
-            .filter(version -> hasNewValues || version.equals(versionOf(template)))
-            .isPresent()
-        ? withVersion(desired, lastRestart, before.revision() + 1)
-        : template;
+    if (outdated
+        .filter(version -> hasNewValues || version.equals(versionOf(template)))
+        .isPresent()) {
+      return withMessagePolicyOf(live, withVersion(desired, lastRestart, before.revision() + 1));
+    }
+    return withMessagePolicyOf(live, template);
+  }
+
+  /** A running version keeps its termination message policy, which is not worth a restart. */
+  private static PodTemplateSpec withMessagePolicyOf(
+      Optional<PodTemplateSpec> live, PodTemplateSpec template) {
+    return live.filter(running -> versionOf(running).equals(versionOf(template)))
+        .flatMap(PodTemplates::workerOf)
+        .map(worker -> withMessagePolicy(template, worker.getTerminationMessagePolicy()))
+        .orElse(template);
+  }
+
+  private static PodTemplateSpec withMessagePolicy(PodTemplateSpec original, String policy) {
+    var template = JSON.clone(original);
+    workerOf(template).ifPresent(worker -> worker.setTerminationMessagePolicy(policy));
+    return template;
+  }
+
+  /**
+   * The version of a template without a version annotation. The termination message policy always
+   * counts as {@code File}, as in the versions that earlier releases have stored.
+   */
+  private static String hashOf(PodTemplateSpec template) {
+    return ContentHash.of(toTree(withMessagePolicy(template, "File")));
   }
 
   /**
@@ -66,9 +90,7 @@ final class PodTemplates {
           ReservedPodNames.SECRETS_HASH,
           new SecretsStamp(SecretsStamp.of(desired).hash(), revision).encoded());
     }
-    annotations.put(
-        ReservedPodNames.TEMPLATE_HASH,
-        ContentHash.of(JSON.convertValue(template, JsonNode.class)));
+    annotations.put(ReservedPodNames.TEMPLATE_HASH, hashOf(template));
     return template;
   }
 
@@ -103,7 +125,7 @@ final class PodTemplates {
     template.getSpec().getVolumes().stream()
         .filter(volume -> volume.getName().equals(ReservedPodNames.CONFIG_VOLUME))
         .forEach(volume -> volume.getConfigMap().setName(configMap));
-    return ContentHash.of(toTree(template)).equals(versionOf(proven));
+    return hashOf(template).equals(versionOf(proven));
   }
 
   private static Optional<String> lastRestartOf(PodTemplateSpec template) {

@@ -11,6 +11,7 @@ import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.support.Json;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -116,6 +117,14 @@ public record PodEnvironment(Map<String, String> variables) {
   }
 
   /**
+   * Writes a termination message without content. If the file stayed empty, Kubernetes would report
+   * the end of the log, which can quote records.
+   */
+  public void writeEmptyTerminationMessage() {
+    write(Json.bytes(Json.object()));
+  }
+
+  /**
    * Writes the message that Kubernetes keeps after the container has ended ({@code
    * lastState.terminated.message}). It names the incarnation, so that the operator can fence it. A
    * failure is only logged.
@@ -135,9 +144,11 @@ public record PodEnvironment(Map<String, String> variables) {
     if (file.isBlank()) {
       return;
     }
-    try {
-      // In place, because Kubernetes mounts the file itself.
-      Files.write(Path.of(file), message);
+    // In place, because Kubernetes mounts the file itself. The file is truncated last, so that
+    // neither a kill nor a full disk leaves it empty.
+    try (var out = new RandomAccessFile(file, "rw")) {
+      out.write(message);
+      out.setLength(message.length);
     } catch (IOException failure) {
       LOG.warn("cannot write the termination message to {}: {}", file, failure.toString());
     }
@@ -149,10 +160,10 @@ public record PodEnvironment(Map<String, String> variables) {
     try {
       if (Files.isRegularFile(file)) {
         var message = Json.line(Files.readAllBytes(file)).orElseGet(Json::object);
-        Files.write(file, withProblem(message, problem));
+        write(withProblem(message, problem));
       }
     } catch (IOException failure) {
-      LOG.warn("cannot write the termination message to {}: {}", file, failure.toString());
+      LOG.warn("cannot read the termination message in {}: {}", file, failure.toString());
     }
   }
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.BuildInfo;
+import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.Timeouts;
 import io.hamstring.kafka.TestWorkerSettings;
 import io.hamstring.worker.runtime.WorkerProcess.ExitCode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -51,6 +53,18 @@ class CommandLineTest {
       assertThat(worker.output())
           .contains("config.yaml line 3 column 1: found character")
           .doesNotContain("\tat ");
+    }
+  }
+
+  @Test
+  void aWorkerThatExitsEarlyLeavesAMessageSoThatKubernetesReportsNoLog() throws Exception {
+    var noDirectory = Files.createFile(folder.resolve("file"));
+    try (var worker =
+        TestWorkerProcess.of("w-0", folder, settings().settings())
+            .withVariable(WorkerPodConstants.STATE_DIR, noDirectory.toString())
+            .start()) {
+      assertThat(worker.awaitExitValue()).isEqualTo(ExitCode.IO_ERROR.code());
+      assertThat(worker.terminationMessage()).hasToString("{}");
     }
   }
 
