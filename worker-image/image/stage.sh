@@ -146,8 +146,19 @@ java_release() {
   fi
 }
 
+# The JDK reads these settings for the first HTTP server of a process, which a Java agent can create before main.
+http_server_options() {
+  case $main in
+    io.hamstring.worker.*)
+      sed -n 's/^[^#]/-D&/p' "$(dirname "$0")/../stage-support/src/main/resources/io/hamstring/support/runtime/http-server.properties"
+      ;;
+    io.hamstring.operator.*) echo -Dsun.net.httpserver.nodelay=true ;;
+  esac
+}
+
 arguments() {
-  printf '%s\n' "${library_access[@]}" "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >"$app/java.args"
+  http_server_options >"$app/java.args"
+  printf '%s\n' "${library_access[@]}" "-XX:Flags=jvm.flags" -cp "$(class_path)$jars/*$(aws_class_path)" "$main" >>"$app/java.args"
   # Defaults, which JDK_JAVA_OPTIONS can override.
   printf '%s\n' MaxRAMPercentage=66 -UsePerfData +ExitOnOutOfMemoryError +ErrorFileToStderr >"$app/jvm.flags"
   # Pods have no CPU limit, so the JVM would choose the number of compiler threads by the node. Each needs much memory.
