@@ -101,8 +101,7 @@ final class NewGroupRule implements Rule {
       stages.add(link.reader);
       topics.add(link.topic);
     }
-    var chain =
-        new UnexplainedRecords(edit.wanted(), List.copyOf(stages), repeating, topics, facts);
+    var chain = new UnexplainedRecords(edit, List.copyOf(stages), repeating, topics, facts);
     return Stream.concat(
         stages.isEmpty() ? Stream.empty() : Stream.of(chain.objection(!foreign.isEmpty())),
         fromBeginning.stream().flatMap(stage -> shortRetention(facts, stage).stream()));

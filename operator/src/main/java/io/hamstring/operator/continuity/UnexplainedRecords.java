@@ -3,10 +3,8 @@ package io.hamstring.operator.continuity;
 import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.names.TopicNames;
 import io.hamstring.operator.continuity.Rule.Objection;
-import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.telemetry.KafkaFacts;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -19,7 +17,7 @@ import java.util.stream.Collectors;
  * @param topics the topics whose records no known writer accounts for
  */
 record UnexplainedRecords(
-    Pipeline pipeline,
+    Edit edit,
     List<PipelineStage> stages,
     List<PipelineStage> repeating,
     SortedSet<String> topics,
@@ -27,6 +25,7 @@ record UnexplainedRecords(
 
   private static final int MAX_NAMED = 3;
 
+  /** The last stage comes first, because a stage can start as soon as its position is set. */
   Objection objection(boolean isConflict) {
     var text =
         ("%s already contains records, but the group of %s has no offsets, so %s. If this pipeline"
@@ -34,15 +33,17 @@ record UnexplainedRecords(
                 + " offsets and state. If those offsets are gone, set a start position too: with the"
                 + " TIME at which the former workers stopped without lag, run"
                 + " kafka-consumer-groups.sh --bootstrap-server %s --reset-offsets --to-datetime TIME"
-                + " --execute once for each of [%s]. If it is a new pipeline, %s")
+                + " --execute with each of these in turn: [%s]. Otherwise, %s")
             .formatted(
                 listed("topic", List.copyOf(topics)),
                 listed("stage", names(stages)),
                 repeating.isEmpty()
                     ? "the records may belong to another pipeline"
                     : "results would be repeated",
-                pipeline.kafka().bootstrapServers(),
-                stages.stream().map(this::startPositionOf).collect(Collectors.joining("] [")),
+                edit.wanted().kafka().bootstrapServers(),
+                stages.reversed().stream()
+                    .map(this::startPositionOf)
+                    .collect(Collectors.joining("] [")),
                 otherTopics());
     return new Objection(
         stages.stream().map(PipelineStage::group).toList(), text, risk(), isConflict);
@@ -54,35 +55,34 @@ record UnexplainedRecords(
         .collect(Collectors.joining(" --topic ", "--group " + stage.group() + " --topic ", ""));
   }
 
-  /** The prefix changes only the names that the operator generates. */
   private String otherTopics() {
-    var named = topics.stream().filter(topic -> !isGenerated(topic)).toList();
-    var remedies = new ArrayList<String>();
-    if (named.size() < topics.size()) {
-      remedies.add("set spec.kafka.topics.prefix to an unused prefix");
-    }
-    if (!named.isEmpty()) {
-      remedies.add("replace %s in the spec with a new topic".formatted(String.join(", ", named)));
-    }
-    return String.join(" and ", remedies);
+    return topics.stream().map(this::replacementOf).distinct().collect(Collectors.joining(" and "));
   }
 
-  private boolean isGenerated(String topic) {
-    return topic.endsWith(TopicNames.alerts())
-        || MonitoringTopics.tableOf(topic).isPresent()
-        || pipeline.stages().stream().anyMatch(reader -> isBetweenStages(topic, reader));
+  /** The prefix changes only generated names, and would move all topics of a running pipeline. */
+  private String replacementOf(String topic) {
+    var reader =
+        edit.wanted().stages().stream().filter(one -> isBetweenStages(topic, one)).findFirst();
+    if (reader.isPresent() && !edit.runningHere().isEmpty()) {
+      return "set the topicName of stage %s to an unused name".formatted(reader.get().name());
+    }
+    return reader.isPresent()
+            || topic.endsWith(TopicNames.alerts())
+            || MonitoringTopics.tableOf(topic).isPresent()
+        ? "set spec.kafka.topics.prefix to an unused prefix"
+        : "replace %s in the spec with a new topic".formatted(topic);
   }
 
   private boolean isBetweenStages(String topic, PipelineStage reader) {
     var name = reader.settings().stage().topicName();
-    return pipeline.stages().stream()
+    return edit.wanted().stages().stream()
         .map(writer -> TopicNames.betweenStages(writer.type(), reader.type(), name))
         .anyMatch(topic::endsWith);
   }
 
   private String risk() {
     var readers =
-        pipeline.stages().stream()
+        edit.wanted().stages().stream()
             .filter(stage -> stage.inputTopics().stream().anyMatch(topics::contains))
             .toList();
     if (repeating.isEmpty()) {

@@ -81,8 +81,8 @@ class NewGroupRuleTest extends EditScenario {
       assertThat(refusal)
           .containsSubsequence(
               "former group",
-              "[--group parse --topic in] [--group totals --topic " + BETWEEN + "]",
-              "prefix to an unused prefix and replace out",
+              "[--group totals --topic " + BETWEEN + "] [--group parse --topic in]",
+              "replace out in the spec with a new topic and set spec.kafka.topics.prefix",
               "stage totals would process both the existing and the new results",
               "new-group=parse,totals");
       assertAccepted(withKafka("topics: {prefix: own.}", CHAIN.replace("[out]", "[other]")));
@@ -220,6 +220,8 @@ class NewGroupRuleTest extends EditScenario {
       commit("parse", "in");
       run(spec(PARSE.replace("[in]}", "[in]}, outputs: {topics: [other]}")));
       assertThat(isConflict(CHAIN)).as("an added stage").isTrue();
+      assertThat(refusalOf(CHAIN)).contains("set the topicName of stage totals");
+      assertAccepted(CHAIN.replace("group: totals", "group: totals, topicName: unused"));
 
       commit("totals", BETWEEN);
       assertAccepted(CHAIN);

@@ -8,6 +8,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.spec.TestSpecs;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,18 @@ class AppliedSpecTest {
     resource.getMetadata().setUid("second");
 
     assertThat(AppliedSpec.in(resource)).isEmpty();
+  }
+
+  @Test
+  void confirmationThatIsPresentAtTheUpgradeCountsAsUsed() {
+    resource.getMetadata().setAnnotations(Map.of("hamstring.io/new-group", "totals"));
+    assertThat(AppliedSpec.in(resource).orElseThrow().usedConfirmations()).isEmpty();
+
+    var status = resource.getStatus();
+    status.memory = status.memory.replace(",\"usedConfirmations\":[]", "");
+
+    assertThat(AppliedSpec.in(resource).orElseThrow().usedConfirmations())
+        .containsExactly("totals");
   }
 
   @ParameterizedTest

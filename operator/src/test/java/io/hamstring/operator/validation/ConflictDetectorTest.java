@@ -3,9 +3,13 @@ package io.hamstring.operator.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.operator.resources.AppliedSpec;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.runtime.NameIndex;
+import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.spec.TestSpecs;
@@ -106,6 +110,51 @@ class ConflictDetectorTest {
     ofEarlierWorkers.clear();
 
     assertThat(claim("newer")).isEmpty();
+  }
+
+  private HamstringPipeline storeMonitored(String namespace, String topics) {
+    var resource =
+        new KubernetesSerialization()
+            .unmarshal(
+                """
+                metadata: {name: dns, namespace: %s, uid: %<s, generation: 1}
+                spec:
+                  kafka: {bootstrapServers: 'kafka.example.com:9092', topics: {%s}}
+                  monitoring: {clickhouse: {url: 'http://clickhouse:8123'}}
+                  stages: [{name: alerter, type: alerter, inputs: {topics: [in]}}]
+                """
+                    .formatted(namespace, topics),
+                HamstringPipeline.class);
+    stored.put(namespace, resource);
+    index.onChanged(ManagedPipelines.keyOf(resource));
+    return resource;
+  }
+
+  @Test
+  void secondPipelineWithTheSameMonitoringTopicsNeedsAPrefix() {
+    storeMonitored("first", "");
+    storeMonitored("second", "");
+
+    assertThat(claim("first")).isEmpty();
+    assertThat(claim("second").orElseThrow())
+        .contains("topic clickhouse_alerts")
+        .endsWith("or set spec.kafka.topics.prefix");
+
+    storeMonitored("second", "prefix: second.");
+    assertThat(claim("second")).isEmpty();
+  }
+
+  @Test
+  void pipelinesThatAlreadyShareMonitoringTopicsKeepThem() {
+    for (var namespace : List.of("first", "second")) {
+      var resource = storeMonitored(namespace, "");
+      resource.setStatus(new HamstringPipelineStatus());
+      resource.getStatus().memory =
+          Mappers.JSON.valueToTree(Map.of("applied", AppliedSpec.of(resource))).toString();
+    }
+
+    assertThat(claim("second")).isEmpty();
+    assertThat(claim("first")).isEmpty();
   }
 
   private Optional<String> claim(String namespace) {

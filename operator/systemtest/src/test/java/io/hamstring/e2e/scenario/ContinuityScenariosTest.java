@@ -106,8 +106,8 @@ class ContinuityScenariosTest {
 
     chain.create(ONE_PARTITION, stages);
     var positions = find("\\[--group (\\S+) --topic (\\S+)]", refusalOf(chain, "IdentityConflict"));
-    assertThat(positions).extracting(position -> position.group(1)).isEqualTo(groups);
-    for (var position : positions.reversed()) {
+    assertThat(positions).extracting(position -> position.group(1)).isEqualTo(groups.reversed());
+    for (var position : positions) {
       resetToDatetime(position.group(1), new TopicPartition(position.group(2), 0), stoppedAt);
     }
     chain.awaitCondition("StateDegraded", "True", "StateMismatch", "keepState");
