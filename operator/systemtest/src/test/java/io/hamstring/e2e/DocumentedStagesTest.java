@@ -141,11 +141,13 @@ class DocumentedStagesTest {
     var feed = StageTestDriver.of((RecordProcessor) compileFirstExample(recipe, "FeedMerchants"));
     var stage = StageTestDriver.of((RecordProcessor) compileFirstExample(page, "Categorize"));
     var key = "{\"id\": \"m-1\"}";
+    var unavailable = "{\"category\": \"__debezium_unavailable_value\"}";
 
     var rows =
         feed.process(
                 List.of(
                     feed.record(key, change("c", "{\"category\": \"books\"}")),
+                    feed.record(key, change("u", unavailable)),
                     feed.record(key, change("u", "{\"category\": null}")),
                     feed.record(key, change("d", "null")),
                     feed.record(key, null)))
@@ -155,12 +157,18 @@ class DocumentedStagesTest {
         feed.process(
             List.of(
                 feed.record(key, "{\"id\": \"m-1\", \"category\": \"books\"}"),
-                feed.record(null, change("t", "null"))));
+                feed.record(null, change("t", "null")),
+                feed.record(null, change("c", "{\"category\": \"books\"}")),
+                feed.record("{\"code\": 1}", change("c", "{\"category\": \"books\"}")),
+                feed.record(key, change("c", unavailable))));
     assertThat(unusable.outputs()).isEmpty();
     assertThat(unusable.rejectedRecords())
         .satisfiesExactly(
             flattened -> assertThat(flattened.reason()).contains("ExtractNewRecordState"),
-            truncation -> assertThat(truncation.reason()).contains("TRUNCATE"));
+            truncation -> assertThat(truncation.reason()).contains("TRUNCATE"),
+            keyless -> assertThat(keyless.reason()).contains("primary key"),
+            otherKey -> assertThat(otherKey.reason()).contains("primary key"),
+            changedKey -> assertThat(changedKey.reason()).contains("REPLICA IDENTITY FULL"));
     stage.putRow(
         "merchants", new String(rows.get(0).key(), StandardCharsets.UTF_8), rows.get(0).text());
     var result = stage.process("m-1,20", "m-2,5");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DebeziumRecipeTest {
 
   private static final String DATABASE = "postgres";
-  private static final String ROW = "1|it's|||";
+  private static final String ROW = "1|it's|||||";
 
   private static PostgresServer server;
 
@@ -29,7 +29,7 @@ class DebeziumRecipeTest {
     server.start();
     server.query(
         DATABASE,
-        "CREATE TABLE customers (id int PRIMARY KEY, story text, tags text[], photo bytea, pause interval);"
+        "CREATE TABLE customers (id int PRIMARY KEY, story text, tags text[], photo bytea, pause interval, scores int[], friends uuid[]);"
             + DebeziumManual.block("CREATE PROCEDURE"));
     apply(
         """
@@ -88,6 +88,9 @@ class DebeziumRecipeTest {
           {"op": "c", "source": {}, "after": {"id": 1, "story": "__debezium_unavailable_value"}} | lacks the value of story
           {"op": "c", "source": {}, "after": {"id": 1, "tags": ["__debezium_unavailable_value"]}} | lacks the value of tags
           {"op": "c", "source": {}, "after": {"id": 1, "photo": "X19kZWJleml1bV91bmF2YWlsYWJsZV92YWx1ZQ=="}} | lacks the value of photo
+          {"op": "c", "source": {}, "after": {"id": 1, "scores": [95, 95, 100, 101, 98, 101, 122, 105, 117, 109, 95, 117, 110, 97, 118, 97, 105, 108, 97, 98, 108, 101, 95, 118, 97, 108, 117, 101]}} | lacks the value of scores
+          {"op": "c", "source": {}, "after": {"id": 1, "friends": ["b68a35a7-17ad-35b3-af2a-ae46edb4545a"]}} | lacks the value of friends
+          {"op": "c", "source": {}, "after": {"id": 1, "story": "{\\"__debezium_unavailable_value\\":\\"__debezium_unavailable_value\\"}"}} | lacks the value of story
           """)
   void aChangeThatWouldCorruptTheTableFails(String value, String reason) {
     assertThatThrownBy(() -> apply(value)).hasMessageContaining(reason);
