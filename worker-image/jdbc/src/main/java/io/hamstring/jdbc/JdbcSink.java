@@ -180,9 +180,10 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
   }
 
   /**
-   * Returns a copy of this sink that Spring Boot starts although its data source is not the
-   * application's. Declare this only if the writer writes through the supplied connection alone,
-   * because templates and repositories do not join the sink's transaction.
+   * Returns a copy of this sink that starts although its data source is not the Spring
+   * application's, or although Spring JDBC is on the class path without the starter. Declare this
+   * only if the writer writes through the supplied connection alone, because templates and
+   * repositories do not join the sink's transaction.
    */
   public JdbcSink withSeparateDataSource() {
     return with(options.intending(Setup.SEPARATE_DATA_SOURCE));
@@ -248,6 +249,7 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
           "a stage that writes to a database has no output topics; remove "
               + String.join(", ", context.outputTopics()));
     }
+    TransactionProviders.requireStarter(options);
     transactions.verifySetup();
     if (options.isPerRecord() && context.observer() instanceof TransactionProvider.Tracing) {
       tracing = context.observer();

@@ -15,6 +15,7 @@ import io.hamstring.jdbc.dialect.BoundStatement;
 import io.hamstring.jdbc.dialect.Dialect;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.ProcessorUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -541,5 +542,35 @@ class MySqlSinkTest extends TruncatedLogContract {
     database.execute(refusal.getMessage().substring(refusal.getMessage().indexOf("ALTER TABLE")));
     sink.prepare();
     assertThat(delivered(deliver(sink, FIRST))).containsExactly(0L, 1L);
+  }
+
+  /** The second group begins before the first one's row, or exactly at it. */
+  @ParameterizedTest
+  @CsvSource({"utf8mb4, Balances, 0", "utf8mb4, Balances, 2", "latin1, bälances, 2"})
+  void aGroupThatWouldShareARowIsRefusedUntilItsRemedyIsRun(
+      String characters, String group, long first) throws Exception {
+    newSink();
+    var collation = characters.equals("latin1") ? "latin1_german1_ci" : "utf8mb4_general_ci";
+    for (var table : List.of("hamstring_offsets", "hamstring_rejections")) {
+      database.execute(
+          "ALTER TABLE %s CONVERT TO CHARACTER SET %s COLLATE %s"
+              .formatted(table, characters, collation));
+    }
+    deliver(newSink(), FIRST);
+    var other =
+        batch(
+            new InputPosition(
+                group, Payment.PARTITION, Payment.TOPIC_ID, first, 0, InputPosition.Rewind.NONE),
+            List.of(Payment.of(first, "7")));
+
+    var refusal = catchThrowable(() -> deliver(newSink(), other));
+
+    assertThat(refusal)
+        .isInstanceOf(ProcessorUnavailableException.class)
+        .hasMessageContainingAll(group, "balances", "share");
+    deliver(newSink(), SECOND);
+    database.execute(refusal.getMessage().substring(refusal.getMessage().indexOf("ALTER TABLE")));
+    deliver(newSink(), other);
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 7L);
   }
 }

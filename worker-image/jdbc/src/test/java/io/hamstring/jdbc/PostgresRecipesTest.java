@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -164,14 +165,45 @@ class PostgresRecipesTest {
 
   @Test
   void theRecipeForARowOfEachElement() throws Exception {
-    database.execute("CREATE TABLE items (order_id text, sku text, count integer)");
+    database.execute("CREATE TABLE items (order_id text, sku text, count integer, due date)");
 
     follow(
         "One row",
         "",
-        "a={\"items\": [{\"sku\": \"x\", \"count\": 2}, {\"sku\": \"y\", \"count\": 1}]}");
+        "a={\"items\": [{\"sku\": \"x\", \"count\": 2, \"due\": \"2026-03-01\"}, {\"sku\": \"y\", \"count\": 1, \"due\": null}]}");
 
-    assertThat(database.rows("SELECT * FROM items ORDER BY sku")).containsExactly("a|x|2", "a|y|1");
+    assertThat(database.rows("SELECT * FROM items ORDER BY sku"))
+        .containsExactly("a|x|2|2026-03-01", "a|y|1|null");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          A JSON array of times | alarms (id text, times timestamptz[])                            | {"times": [%s]}                                 | times[1]
+          One row               | items (order_id text, sku text, count integer, due timestamptz) | {"items": [{"sku": "x", "count": 1, "due": %s}]} | due
+          """)
+  void theRecipesForArraysRejectAnEpochTime(
+      String recipe, String table, String value, String column) throws Exception {
+    database.execute("CREATE TABLE " + table);
+    var records =
+        Stream.of(
+                "1767220101",
+                "\"1767220101\"",
+                "1767220101.5",
+                "\"2026-03-01T10:00:00.5+02:00\"",
+                "null")
+            .map(time -> "a=" + value.formatted(time));
+
+    var result = run(recipe(recipe), "", records.toArray(String[]::new));
+
+    assertThat(rejected(result)).containsExactly(0L, 1L, 2L);
+    assertThat(
+            database.rows(
+                "SELECT %s AT TIME ZONE 'UTC' FROM %s ORDER BY 1"
+                    .formatted(column, table.split(" ", 2)[0])))
+        .containsExactly("2026-03-01 08:00:00.5", "null");
   }
 
   private List<String> customersAfter(String recipe, String options, String... records)
@@ -213,7 +245,7 @@ class PostgresRecipesTest {
           Seconds      | visits (began timestamptz, ended timestamptz)     | {"seconds": 0, "millis": 0}           | {"seconds": null, "millis": null} | 1970.*;null.null
           Bytes        | files (id text, content bytea)                    | {"content": "AQ=="}                   | {"content": null}                 | 1..x01;2.null
           A JSON array | posts (id text, tags text[])                      | {"tags": ["a"]}                       | {"tags": null}                    | 1..a.;2.null
-          One row      | items (order_id text, sku text, count integer)    | {"items": [{"sku": "x", "count": 2}]} | {"items": null}                   | 1.x.2
+          One row      | items (order_id text, sku text, count integer, due date) | {"items": [{"sku": "x", "count": 2, "due": null}]} | {"items": null} | 1.x.2.null
           An upsert    | customers (id integer PRIMARY KEY, name text)     | {"name": "Ada"}                       | {"name": null}                    | 1.Ada;2.null
           """)
   void aRecipeStoresANullAndRejectsAMissingFieldATombstoneAndAnEnvelope(
@@ -230,19 +262,19 @@ class PostgresRecipesTest {
 
   @Test
   void theRecipeForARowOfEachElementRejectsAnIncompleteElement() throws Exception {
-    database.execute("CREATE TABLE items (order_id text, sku text, count integer)");
+    database.execute("CREATE TABLE items (order_id text, sku text, count integer, due date)");
 
     var result =
         run(
             recipe("One row"),
             "",
-            "a={\"items\": [{\"sku\": \"x\", \"count\": 2}, {\"sku\": \"y\"}]}",
+            "a={\"items\": [{\"sku\": \"x\", \"count\": 2, \"due\": null}, {\"sku\": \"y\", \"due\": null}]}",
             "b={\"items\": [{\"item\": {\"sku\": \"x\", \"count\": 2}}]}",
             "c={\"items\": [null]}",
-            "d={\"items\": [{\"sku\": \"x\", \"count\": null}]}");
+            "d={\"items\": [{\"sku\": \"x\", \"count\": null, \"due\": null}]}");
 
     assertThat(rejected(result)).containsExactly(0L, 1L, 2L);
-    assertThat(database.rows("SELECT * FROM items")).containsExactly("d|x|null");
+    assertThat(database.rows("SELECT * FROM items")).containsExactly("d|x|null|null");
   }
 
   @Test

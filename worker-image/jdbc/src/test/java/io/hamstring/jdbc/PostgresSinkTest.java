@@ -538,7 +538,7 @@ class PostgresSinkTest extends SqlStageContract {
           timestamptz | 1767220101   | to_timestamp(:value.0)
           timestamptz | "1767220101" | to_timestamp(:value.0)
           timestamp   | 1767220101   | to_timestamp(:value.0)
-          timestamp   | 20260301     | to_timestamp(:value.0)
+          timestamp   | 260301       | to_timestamp(:value.0)
           instant     | 1767220101   | to_timestamp(:value.0)
           date        | 1767220101   | to_timestamp(:value.0)
           date        | 200513       | to_timestamp(:value.0)
@@ -565,6 +565,8 @@ class PostgresSinkTest extends SqlStageContract {
           """
           date      | :value.0                                 | [20260301]    | 2026-03-01
           timestamp | :value.0                                 | ["20260301"]  | 2026-03-01 00:00:00
+          timestamp | :value.0                                 | [20260301]    | 2026-03-01 00:00:00
+          date      | :value.0::timestamptz                    | [20260301]    | 2026-03-01
           timestamp | :value.0::text::timestamp                | [20260301]    | 2026-03-01 00:00:00
           time      | time '00:00' + :value.0 * interval '1 millisecond' | [61000] | 00:01:01
           date      | date '1970-01-01' + :value.0::int        | [20513]       | 2026-03-01
@@ -615,6 +617,54 @@ class PostgresSinkTest extends SqlStageContract {
 
     assertThat(failure).hasMessageContaining(name).hasMessageNotContaining("Ada");
     assertThat(failure).rootCause().hasMessageContaining("Ada");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          SELECT to_tsvector(:value::regconfig, 'text')          | 42704
+          SELECT :value::regclass                                | 42P01
+          SELECT :value::text::regclass                          | 42P01
+          SELECT :value::regproc                                 | 42883
+          SELECT :value::regnamespace                            | 3F000
+          SELECT nextval(:value::text)                           | 42P01
+          SELECT current_setting(:value)                         | 42704
+          SELECT repeat(:value, 1000)::tsquery                   | 54000
+          SELECT has_column_privilege('booked', :value, 'SELECT') | 42703
+          """)
+  void anErrorThatQuotesAValueIsShownOnlyByItsState(String statement, String state)
+      throws Exception {
+    var failure = failureOf(statement, Payment.of(0, "lovelace"));
+
+    assertThat(failure).hasMessageContaining(state).hasMessageNotContaining("lovelace");
+    assertThat(failure).rootCause().hasMessageContaining("lovelace");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          INSERT INTO missing VALUES (1)                           | relation "missing" does not exist
+          INSERT INTO booked (missing) VALUES (1)                  | column "missing" of relation
+          UPDATE booked SET missing = 1                            | column "missing" of relation
+          SELECT missing FROM booked                               | column "missing" does not exist
+          CALL missing(1)                                          | procedure missing(integer)
+          SELECT 1 + now()                                         | operator does not exist
+          SELECT 1::missing                                        | type "missing" does not exist
+          INSERT INTO booked VALUES (now())                        | is of type bigint
+          INSERT INTO booked VALUES (1) ON CONFLICT (amount) DO NOTHING | no unique or exclusion constraint
+          SET LOCAL ROLE pg_monitor; TABLE public.booked          | permission denied for
+          DO 'BEGIN RAISE undefined_object USING MESSAGE = ''no rate''; END' | no rate
+          """)
+  void anErrorOfTheSchemaOrTheUsersCodeIsShown(String statement, String message) throws Exception {
+    var sink = newSink((payment, connection) -> execute(connection, statement));
+
+    assertWaits(sink, batch(position(0, 0), range(0, 1)), message);
   }
 
   @ParameterizedTest

@@ -20,7 +20,7 @@ final class BootVersionCheck
       throw new IllegalStateException(
           "hamstring-spring-boot-starter needs Spring Boot 4, but this application has "
               + version
-              + ". Upgrade it, or replace the starter with hamstring-kafka and hamstring-jdbc and write only through the writer's connection: without the starter, JPA and JdbcTemplate do not join the sink's transaction");
+              + ". Upgrade it, or replace the starter with hamstring-kafka and hamstring-jdbc, write only through the writer's connection and declare withSeparateDataSource() on the sink: without the starter, JPA and JdbcTemplate do not join the sink's transaction");
     }
   }
 

@@ -245,6 +245,16 @@ public enum Dialect {
     }
 
     @Override
+    public String equalsExactly(String column) {
+      return "HEX(CONVERT(%s USING utf8mb4)) = HEX(CONVERT(? USING utf8mb4))".formatted(column);
+    }
+
+    @Override
+    public String exactCollation(String table) {
+      return MySqlStatements.repair(table);
+    }
+
+    @Override
     public void checkTable(Connection connection, String table)
         throws SQLException, ProcessorUnavailableException {
       MySqlStatements.checkTable(connection, table);
@@ -394,6 +404,16 @@ public enum Dialect {
   /** The suffix for the CREATE TABLE statements of the sink's tables. */
   public String tableOptions() {
     return "";
+  }
+
+  /** A condition that compares a text column with a parameter, whatever the column's collation. */
+  public String equalsExactly(String column) {
+    return column + " = ?";
+  }
+
+  /** The statement that makes one of the sink's tables distinguish case and accents. */
+  public String exactCollation(String table) {
+    return "ALTER TABLE " + table + " with a binary collation for group_id";
   }
 
   /** Fails if one of the sink's tables was created with options that can lose records. */

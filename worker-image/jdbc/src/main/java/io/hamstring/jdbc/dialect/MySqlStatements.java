@@ -18,8 +18,6 @@ final class MySqlStatements {
 
   private static final long LOCK_SECONDS = Dialect.LOCK_TIMEOUT.toSeconds();
 
-  private record Storage(String engine, String collation) {}
-
   private MySqlStatements() {}
 
   /** Limits the waits for locks, and lets the server end the session if the worker freezes. */
@@ -101,40 +99,31 @@ final class MySqlStatements {
     }
   }
 
-  /**
-   * Fails unless the table uses InnoDB. A case-insensitive collation only causes a warning, because
-   * it works for most group names.
-   */
+  /** Fails unless the table uses InnoDB. */
   static void checkTable(Connection connection, String table)
       throws SQLException, ProcessorUnavailableException {
     int dot = table.indexOf('.');
     var query =
         statement(
             """
-            SELECT engine, table_collation FROM information_schema.tables
+            SELECT engine FROM information_schema.tables
             WHERE table_schema = COALESCE(NULLIF(?, ''), DATABASE()) AND table_name = ? AND engine IS NOT NULL""",
             table.substring(0, Math.max(0, dot)),
             table.substring(dot + 1));
-    var remedy =
-        "Run ALTER TABLE "
-            + table
-            + " ENGINE=InnoDB, CONVERT TO CHARACTER SET utf8mb4 COLLATE utf8mb4_bin";
-    for (var storage :
-        query.query(connection, row -> new Storage(row.getString(1), row.getString(2)))) {
-      if (!storage.engine().equalsIgnoreCase("InnoDB")) {
+    for (var engine : query.query(connection, row -> row.getString(1))) {
+      if (!engine.equalsIgnoreCase("InnoDB")) {
         throw DatabaseFailure.MISCONFIGURED.exception(
-            "the table %s has the engine %s, so a rollback could lose records. %s"
-                .formatted(table, storage.engine(), remedy),
+            "the table %s has the engine %s, so a rollback could lose records. Run %s"
+                .formatted(table, engine, repair(table)),
             null);
       }
-      if (storage.collation().endsWith("_ci")) {
-        LOG.warn(
-            "table {} uses a case-insensitive collation, so consumer groups whose names"
-                + " differ only in case would collide and lose records. {}",
-            table,
-            remedy);
-      }
     }
+  }
+
+  /** The statement that gives a table the {@link #TABLE_OPTIONS}. */
+  static String repair(String table) {
+    return "ALTER TABLE %s ENGINE=InnoDB, CONVERT TO CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"
+        .formatted(table);
   }
 
   private static long number(Connection connection, BoundStatement query) throws SQLException {

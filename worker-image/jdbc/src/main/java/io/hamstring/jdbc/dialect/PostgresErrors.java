@@ -50,6 +50,32 @@ public final class PostgresErrors {
   private static final Set<String> EXHAUSTED_IDS =
       Set.of("GetNewMultiXactId", "GetNewTransactionId");
 
+  /**
+   * The SQLSTATEs whose primary message contains only names: violated constraints, a missing JSON
+   * field, an exhausted sequence, and ambiguous names or types in the statement.
+   */
+  private static final String WITH_NAMES_ONLY =
+      "(21|23|27|44)...|2200H|2203A|P000[23]|42702|42804|42P1[08]";
+
+  /**
+   * The routines that report a missing privilege, or a name in the statement that does not exist.
+   * Other routines use the same SQLSTATEs for a name in a value, as in a cast to {@code regclass}.
+   */
+  private static final Set<String> OF_THE_STATEMENT =
+      Set.of(
+          "aclcheck_error",
+          "aclcheck_error_col",
+          "ExecWithCheckOptions",
+          "parserOpenTable",
+          "errorMissingRTE",
+          "errorMissingColumn",
+          "checkInsertTargets",
+          "transformUpdateTargetList",
+          "get_relation_constraint_attnos",
+          "ParseFuncOrColumn",
+          "op_error",
+          "typenameType");
+
   /** Matches the last line of an error's context if the server could not read a parameter. */
   private static final Pattern PARAMETER =
       Pattern.compile("(?m)^(?:unnamed portal|portal \"\\w+\") parameter \\$(\\d{1,5})\\b");
@@ -70,9 +96,15 @@ public final class PostgresErrors {
     return EXHAUSTED_IDS.contains(routine(failure));
   }
 
-  /** Whether the user's own procedure or trigger has raised the error. */
-  static boolean isRaisedByUser(SQLException failure) {
-    return routine(failure).equals("exec_stmt_raise");
+  /**
+   * Whether the primary message is known to quote no value, or the user's own procedure or trigger
+   * has raised it.
+   */
+  static boolean quotesNoValue(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches(WITH_NAMES_ONLY)
+        || OF_THE_STATEMENT.contains(routine(failure))
+        || hasExhaustedIds(failure)
+        || routine(failure).equals("exec_stmt_raise");
   }
 
   /** The server's message, without the detail and context, which quote rows and statements. */

@@ -121,11 +121,11 @@ public final class SqlFailures {
     if (isTooSlow(failure)) {
       return new UndecidedFailureException(
           "it takes longer than the stage's or the database's timeout: "
-              + SqlMessages.firstLine(failure),
+              + SqlMessages.withoutValues(failure),
           failure);
     }
     if (state.matches(MISCONFIGURATIONS) || kindOf(failure) != DatabaseFailure.MISCONFIGURED) {
-      return unavailable(failure, SqlMessages.firstLine(failure), failure);
+      return unavailable(failure, SqlMessages.withoutValues(failure), failure);
     }
     var reason = SqlMessages.withoutValues(failure);
     if (state.matches(CONFLICTS)) {

@@ -2,6 +2,7 @@ package io.hamstring.jdbc.dialect;
 
 import io.hamstring.contract.PrintableText;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.Objects;
 
 /**
@@ -17,10 +18,17 @@ public final class SqlMessages {
   private static final int MAX_LENGTH = 500;
 
   /**
-   * The SQLSTATEs whose primary message in PostgreSQL contains only names and limits: violated
-   * constraints, a missing JSON field, transaction and object states, and exceeded limits.
+   * The SQLSTATEs whose message contains only names and limits in every database: failures of the
+   * connection, the login, the transaction and the server, and a user's {@code SIGNAL}.
    */
-  private static final String WITH_NAMES_ONLY = "(21|23|25|27|44|54|55)...|2203A|P000[23]";
+  private static final String OF_THE_SERVER = "(08|25|26|28|2D|40|45|53|55|57)...|3D000|42P05";
+
+  /**
+   * The SQLSTATEs of a missing privilege, table, column or routine, and of columns that do not fit
+   * the statement. PostgreSQL also uses them for values, so see {@link
+   * PostgresErrors#quotesNoValue}.
+   */
+  private static final String OF_THE_SCHEMA = "42501|42S0[24]|42S22|42702|42804|42883";
 
   private SqlMessages() {}
 
@@ -30,26 +38,23 @@ public final class SqlMessages {
   }
 
   /**
-   * Describes a failure of the server or the schema, which the first line of the message does
-   * without a value. Further lines can quote the statement.
-   */
-  static String firstLine(SQLException failure) {
-    return line(String.valueOf(failure.getMessage()).lines().findFirst().orElse(""), failure);
-  }
-
-  /**
-   * Describes a failure that a value may have caused. The driver's message is used only if it is
-   * known to quote no value, or if the user's own SQL code has raised it.
+   * Describes a failure of the user's statement. The driver's message is used only if it is known
+   * to quote no value, or if the user's own SQL code has raised it. Even then, only its first line
+   * is used, because further lines can quote rows and statements.
    */
   static String withoutValues(SQLException failure) {
     var state = Dialect.stateOf(failure);
-    if (MySqlErrors.quotesNoValue(failure)) {
-      return firstLine(failure);
-    }
+    var ofPostgres = PostgresErrors.primaryMessage(failure);
+    boolean isSafe =
+        state.matches(OF_THE_SERVER)
+            || (state.isEmpty() && failure instanceof SQLTransientException)
+            || (ofPostgres.isPresent()
+                ? PostgresErrors.quotesNoValue(failure)
+                : state.matches(OF_THE_SCHEMA) || MySqlErrors.quotesNoValue(failure));
     return line(
-        PostgresErrors.primaryMessage(failure)
-            .filter(any -> state.matches(WITH_NAMES_ONLY) || PostgresErrors.isRaisedByUser(failure))
-            .orElseGet(() -> summaryOf(state) + subjectOf(failure)),
+        isSafe
+            ? ofPostgres.orElse(String.valueOf(failure.getMessage()).lines().findFirst().orElse(""))
+            : summaryOf(state) + subjectOf(failure),
         failure);
   }
 
@@ -66,6 +71,8 @@ public final class SqlMessages {
       case "22012" -> "division by zero";
       case "23502" -> "NULL is not allowed";
       case "23505" -> "duplicate value";
+      case "3F000", "42P01", "42703", "42704", "42883" -> "unknown name";
+      case "54000" -> "limit exceeded";
       default -> {
         if (state.startsWith("22")) {
           yield "invalid value";

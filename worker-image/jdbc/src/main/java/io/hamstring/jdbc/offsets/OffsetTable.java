@@ -1,6 +1,7 @@
 package io.hamstring.jdbc.offsets;
 
 import io.hamstring.jdbc.dialect.BoundStatement;
+import io.hamstring.jdbc.dialect.Dialect;
 import io.hamstring.jdbc.offsets.SinkTables.Definition;
 import io.hamstring.stage.InputRecord;
 import java.sql.Connection;
@@ -8,25 +9,29 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /** The statements for the table with one {@link StoredOffset} for each partition. */
-public record OffsetTable(String name) {
+public record OffsetTable(String prefix) {
 
   private static final String COLUMNS = "next_offset, leader_epoch, rewind_number, last_rejection";
 
+  public String name() {
+    return prefix + "offsets";
+  }
+
   Definition definition() {
     return new Definition(
-        name,
-        "SELECT %s, topic, %s FROM %s WHERE 1 = 0".formatted(PartitionKey.COLUMNS, COLUMNS, name),
+        name(),
+        "SELECT %s, topic, %s FROM %s WHERE 1 = 0".formatted(PartitionKey.COLUMNS, COLUMNS, name()),
         ("CREATE TABLE %s (%s, topic VARCHAR(255) NOT NULL, next_offset BIGINT NOT NULL,"
                 + " leader_epoch INTEGER DEFAULT -1 NOT NULL,"
                 + " rewind_number BIGINT DEFAULT 0 NOT NULL,"
                 + " last_rejection BIGINT DEFAULT -1 NOT NULL, PRIMARY KEY (%s))")
-            .formatted(name, PartitionKey.DEFINITIONS, PartitionKey.COLUMNS));
+            .formatted(name(), PartitionKey.DEFINITIONS, PartitionKey.COLUMNS));
   }
 
   /** Fails on a read-only standby, whose rows may be outdated. Changes no data. */
   public void requireWritable(Connection connection) throws SQLException {
     try (var statement = connection.createStatement()) {
-      statement.executeUpdate("UPDATE " + name + " SET next_offset = next_offset WHERE 1 = 0");
+      statement.executeUpdate("UPDATE " + name() + " SET next_offset = next_offset WHERE 1 = 0");
     }
   }
 
@@ -42,10 +47,21 @@ public record OffsetTable(String name) {
   private Optional<StoredOffset> select(Connection connection, PartitionKey key, String mode)
       throws SQLException {
     return key
-        .in("SELECT " + COLUMNS + " FROM " + name + " WHERE " + PartitionKey.MATCHES + mode)
+        .in(
+            "SELECT "
+                + COLUMNS
+                + ", group_id FROM "
+                + name()
+                + " WHERE "
+                + PartitionKey.MATCHES
+                + mode)
         .query(
             connection,
-            row -> new StoredOffset(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4)))
+            row -> {
+              SinkTables.requireOwnRow(prefix, key, row, connection);
+              return new StoredOffset(
+                  row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4));
+            })
         .stream()
         .findFirst();
   }
@@ -57,14 +73,14 @@ public record OffsetTable(String name) {
   public void insert(Connection connection, PartitionKey key, String topic, long nextOffset)
       throws SQLException {
     var sql = "INSERT INTO %s (topic, next_offset, %s) VALUES (?, ?, ?, ?, ?)";
-    key.in(sql.formatted(name, PartitionKey.COLUMNS), topic, nextOffset).run(connection);
+    key.in(sql.formatted(name(), PartitionKey.COLUMNS), topic, nextOffset).run(connection);
   }
 
   public void update(Connection connection, PartitionKey key, StoredOffset row)
       throws SQLException {
     key.in(
             "UPDATE "
-                + name
+                + name()
                 + " SET next_offset = ?, leader_epoch = ?, rewind_number = ?, last_rejection = ?"
                 + " WHERE "
                 + PartitionKey.MATCHES,
@@ -82,7 +98,7 @@ public record OffsetTable(String name) {
   public void endAfter(Connection connection, PartitionKey key, InputRecord last)
       throws SQLException {
     var sql = "UPDATE %s SET next_offset = ?, leader_epoch = ? WHERE %s";
-    key.in(sql.formatted(name, PartitionKey.MATCHES), last.offset() + 1, last.leaderEpoch())
+    key.in(sql.formatted(name(), PartitionKey.MATCHES), last.offset() + 1, last.leaderEpoch())
         .run(connection);
   }
 
@@ -90,16 +106,19 @@ public record OffsetTable(String name) {
    * A statement that advances the row only if it is at offset {@code from}, has no pending rewind,
    * and has no rejections.
    */
-  public BoundStatement advance(PartitionKey key, long from, StoredOffset to) {
+  public BoundStatement advance(Dialect dialect, PartitionKey key, long from, StoredOffset to) {
     return key.in(
         "UPDATE "
-            + name
+            + name()
             + " SET next_offset = ?, leader_epoch = ?"
             + " WHERE next_offset = ? AND rewind_number >= ? AND last_rejection < 0 AND "
+            + dialect.equalsExactly("group_id")
+            + " AND "
             + PartitionKey.MATCHES,
         to.nextOffset(),
         to.leaderEpoch(),
         from,
-        to.rewindNumber());
+        to.rewindNumber(),
+        key.group());
   }
 }

@@ -12,18 +12,22 @@ import java.util.stream.Collectors;
  * The statements for the table of {@link Rejection}s. The ranges of one key never overlap. Callers
  * must hold the lock on the partition's row in the offset table.
  */
-public record RejectionTable(String name) {
+public record RejectionTable(String prefix) {
 
   private static final String COLUMNS = "first_offset, last_offset, reason";
   private static final int MAX_REASON_LENGTH = 1_000;
 
+  public String name() {
+    return prefix + "rejections";
+  }
+
   Definition definition() {
     return new Definition(
-        name,
-        "SELECT %s, %s FROM %s WHERE 1 = 0".formatted(PartitionKey.COLUMNS, COLUMNS, name),
+        name(),
+        "SELECT %s, %s FROM %s WHERE 1 = 0".formatted(PartitionKey.COLUMNS, COLUMNS, name()),
         ("CREATE TABLE %s (%s, first_offset BIGINT NOT NULL, last_offset BIGINT NOT NULL,"
                 + " reason VARCHAR(%s) NOT NULL, PRIMARY KEY (%s, first_offset))")
-            .formatted(name, PartitionKey.DEFINITIONS, MAX_REASON_LENGTH, PartitionKey.COLUMNS));
+            .formatted(name(), PartitionKey.DEFINITIONS, MAX_REASON_LENGTH, PartitionKey.COLUMNS));
   }
 
   /** The rejections that contain an offset from {@code first} to {@code last}. */
@@ -38,11 +42,16 @@ public record RejectionTable(String name) {
     // Of the ranges that begin before the first offset, only the last can overlap, so no earlier
     // one is read.
     var sql =
-        ("SELECT %s FROM %s WHERE first_offset >= (SELECT COALESCE(MAX(first_offset), 0) FROM %2$s"
+        ("SELECT %s, group_id FROM %s WHERE first_offset >= (SELECT COALESCE(MAX(first_offset), 0) FROM %2$s"
                 + " WHERE first_offset <= ? AND %s%s) AND last_offset >= ? AND first_offset <= ? AND %3$s%4$s")
-            .formatted(COLUMNS, name, PartitionKey.MATCHES, mode);
+            .formatted(COLUMNS, name(), PartitionKey.MATCHES, mode);
     return key.in(sql, first, key.group(), key.topicId(), key.number(), first, last)
-        .query(connection, row -> new Rejection(row.getLong(1), row.getLong(2), row.getString(3)));
+        .query(
+            connection,
+            row -> {
+              SinkTables.requireOwnRow(prefix, key, row, connection);
+              return new Rejection(row.getLong(1), row.getLong(2), row.getString(3));
+            });
   }
 
   /**
@@ -71,7 +80,8 @@ public record RejectionTable(String name) {
       return found;
     }
     // Delete by primary key, because a range delete could also lock the next partition's rows.
-    var sql = "DELETE FROM %s WHERE first_offset = ? AND %s".formatted(name, PartitionKey.MATCHES);
+    var sql =
+        "DELETE FROM %s WHERE first_offset = ? AND %s".formatted(name(), PartitionKey.MATCHES);
     try (var delete = connection.prepareStatement(sql)) {
       for (var rejection : found) {
         key.in(sql, rejection.firstOffset()).bind(delete, 1);
@@ -94,7 +104,7 @@ public record RejectionTable(String name) {
       throws SQLException {
     key.in(
             "INSERT INTO %s (%s, %s) VALUES (?, ?, ?, ?, ?, ?)"
-                .formatted(name, COLUMNS, PartitionKey.COLUMNS),
+                .formatted(name(), COLUMNS, PartitionKey.COLUMNS),
             rejection.firstOffset(),
             rejection.lastOffset(),
             storable(rejection.reason()))

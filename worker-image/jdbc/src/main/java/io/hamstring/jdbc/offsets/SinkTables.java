@@ -1,6 +1,11 @@
 package io.hamstring.jdbc.offsets;
 
+import io.hamstring.jdbc.dialect.Dialect;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The sink's two tables. They are a stored format: a later release may only add columns with a
@@ -21,9 +26,7 @@ public record SinkTables(OffsetTable offsets, RejectionTable rejections) {
    *     characters
    */
   public static SinkTables named(String prefix) {
-    return new SinkTables(
-        new OffsetTable(checkedPrefix(prefix) + "offsets"),
-        new RejectionTable(prefix + "rejections"));
+    return new SinkTables(new OffsetTable(checkedPrefix(prefix)), new RejectionTable(prefix));
   }
 
   public static String checkedPrefix(String prefix) {
@@ -36,5 +39,25 @@ public record SinkTables(OffsetTable offsets, RejectionTable rejections) {
 
   public List<Definition> definitions() {
     return List.of(offsets.definition(), rejections.definition());
+  }
+
+  /**
+   * Fails if a query for {@code key} has returned another group's row, because the table's
+   * collation ignores case or accents.
+   */
+  static void requireOwnRow(String prefix, PartitionKey key, ResultSet row, Connection connection)
+      throws SQLException {
+    var owner = row.getString("group_id");
+    if (!owner.equals(key.group())) {
+      var dialect = Dialect.of(connection);
+      throw new SQLException(
+          "the group %s would share the rows of the group %s, because the tables' collation ignores the difference. Run %s"
+              .formatted(
+                  key.group(),
+                  owner,
+                  named(prefix).definitions().stream()
+                      .map(table -> dialect.exactCollation(table.name()))
+                      .collect(Collectors.joining("; "))));
+    }
   }
 }

@@ -330,7 +330,7 @@ public final class PartitionWriter {
           new StoredOffset(first, -1, position.rewind().number(), -1).passing(last(taken()), -1);
       // Usually the row is at the batch's first offset, and one statement checks, locks and
       // advances it.
-      var advance = tables.offsets().advance(key, first, next);
+      var advance = tables.offsets().advance(transaction.dialect(), key, first, next);
       try {
         if (transaction.dialect().claim(transaction.session(), key.lockName(), advance) != 1) {
           var row = lockOrAddRow(transaction);

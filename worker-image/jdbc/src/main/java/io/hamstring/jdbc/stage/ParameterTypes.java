@@ -60,14 +60,15 @@ record ParameterTypes(List<String> names) {
   Optional<String> misreading(int index, Parameter parameter, Object value, boolean isFromJson) {
     var type = names.isEmpty() ? "" : names.get(index);
     boolean isNumber = value instanceof Long || value instanceof Decimal;
+    boolean isEpoch = (isNumber && !isBasicDate(value)) || isEpochText(value);
     var remedy =
         switch (type) {
           case "timestamp", "timestamptz" ->
-              isNumber || isEpochText(value)
+              isEpoch
                   ? "is a number, whose digits PostgreSQL would read as a date; write to_timestamp(%1$s) for seconds since 1970, or to_timestamp(%1$s::numeric / 1000) for milliseconds"
                   : null;
           case "date" ->
-              (isNumber && !isBasicDate(value)) || isEpochText(value)
+              isEpoch
                   ? "is a number, whose digits PostgreSQL would read as a date; write to_timestamp(%1$s) for seconds since 1970, or date '1970-01-01' + %1$s::int for days"
                   : null;
           case "time", "timetz" ->

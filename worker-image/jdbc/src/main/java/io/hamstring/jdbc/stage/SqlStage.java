@@ -6,6 +6,7 @@ import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.jdbc.dialect.Dialect;
 import io.hamstring.jdbc.dialect.SqlFailures;
 import io.hamstring.jdbc.transaction.Transaction;
+import io.hamstring.jdbc.transaction.TransactionProviders;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.InputPosition;
@@ -23,9 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The stage of type {@code sql}: a {@link JdbcSink} with a pool of its own. */
 final class SqlStage implements OffsetStoringProcessor, StageInitializer.Adapter {
+
+  private static final Logger LOG = LoggerFactory.getLogger(JdbcSink.class);
 
   private final HikariDataSource pool;
   private final JdbcBatchWriter writer;
@@ -36,6 +41,7 @@ final class SqlStage implements OffsetStoringProcessor, StageInitializer.Adapter
     this.writer = writer;
     this.sink =
         JdbcSink.ofBatches(pool, writer)
+            .withSeparateDataSource()
             .withBatchSize(settings.batchSize())
             .withTimeout(settings.timeout())
             .withTablePrefix(settings.tablePrefix());
@@ -48,6 +54,11 @@ final class SqlStage implements OffsetStoringProcessor, StageInitializer.Adapter
 
   @Override
   public void init(StageContext context, LookupTables tables) {
+    if (TransactionProviders.lacksStarter()) {
+      LOG.warn(
+          "{}; write only through the writer's connection",
+          TransactionProviders.RISK_WITHOUT_STARTER);
+    }
     sink.init(context, tables);
   }
 
