@@ -22,9 +22,6 @@ spec:
         className: org.example.OrderTotals
       onPoison:
         deadLetterTopic: invalid-orders
-        # Dead-letter a record immediately on a data error, such as a parse error or NullPointerException.
-        # If the stage calls a service, check the HTTP status before parsing the response.
-        rejectDataErrors: true
       # The image is required only on a cluster; see Dockerfile.
       template:
         image: registry.example/team/@name@:1

@@ -38,6 +38,3 @@ spec:
           state: true
       onPoison:
         deadLetterTopic: invalid-orders
-        # Dead-letter a record immediately on a data error, such as a parse error or KeyError.
-        # If the stage calls a service, check the HTTP status before parsing the response.
-        rejectDataErrors: true

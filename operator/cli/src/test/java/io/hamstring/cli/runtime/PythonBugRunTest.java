@@ -38,7 +38,7 @@ class PythonBugRunTest {
         project(
             "print('got', record.value); output.send('all', record.value['cents'], timestamp=1234)",
             "onPoison:",
-            "onPoison:\n        outageTolerance: 1s");
+            "onPoison:\n        outageTolerance: 1s\n        rejectDataErrors: true");
 
     var oldRequest = "\n  replays: [{stage: totals, id: old, action: keepState}]";
     Files.writeString(pipeline, Files.readString(pipeline) + oldRequest);

@@ -127,6 +127,19 @@ public enum FailureCause {
     return stated instanceof RecordConflictException ? CONFLICT : UNKNOWN;
   }
 
+  /** Whether the stage has thrown a {@link RecordRejectedException}. Null counts as false. */
+  static boolean isExplicitRejection(Throwable thrown) {
+    return causes(thrown).anyMatch(RecordRejectedException.class::isInstance);
+  }
+
+  /**
+   * Whether {@code rejectDataErrors} can turn this exception into a rejection. That holds for every
+   * exception from a sidecar's code, because the worker does not know its base classes.
+   */
+  static boolean mayBeDataError(Throwable thrown) {
+    return thrown instanceof RemoteFailure || of(thrown, true) != of(thrown);
+  }
+
   /** Whether another transaction has changed a row that the call had read. */
   static boolean isLostOptimisticLock(Throwable thrown) {
     return causes(thrown)

@@ -51,16 +51,11 @@ final class FailureReport {
   }
 
   private static String unknownRemedy(Throwable thrown, boolean rejectsDataErrors) {
-    // Treat every exception from a sidecar's code as a possible data error. The worker does not
-    // know the base classes of such an exception, so it cannot classify it.
-    boolean mayBeDataError =
-        FailureCause.of(thrown, true) == FailureCause.RECORD
-            || (thrown instanceof RemoteFailure remote && remote.remoteLocation().isPresent());
-    return "check the code and what it calls. If the record is malformed, "
-        + (mayBeDataError && !rejectsDataErrors
-            ? "set onPoison.rejectDataErrors: true (in the library, rejectDataErrors()) or "
-            : "")
-        + "reject it in the code";
+    return "check the code and what it calls. If the record is malformed, reject it in the code"
+        + (FailureCause.mayBeDataError(thrown) && !rejectsDataErrors
+            ? ", or set onPoison.rejectDataErrors: true (in the library, rejectDataErrors()), which also"
+                + " rejects valid records if the code parses a service's error response"
+            : "");
   }
 
   static String possibleOutage(RecordFailure failure, boolean rejectsDataErrors) {
