@@ -202,7 +202,10 @@ final class HistoryUpdate {
                     failure.kind() == Failure.Kind.RECORDS
                         || !hasStarted
                         || !failure.isKafkaUnreachable())
-            .map(failure -> new Failure(version, failure.kind(), change, failure.reason()));
+            .map(
+                failure ->
+                    new Failure(
+                        version, failure.kind(), change, failure.reason(), failure.isRejection()));
     return ofWorker.or(
         () ->
             context

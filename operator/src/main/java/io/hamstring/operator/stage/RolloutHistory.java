@@ -122,8 +122,15 @@ public record RolloutHistory(
    * Why a version has failed.
    *
    * @param change a description of what the version changes
+   * @param isRejection whether the version has explicitly rejected the record on which it failed
    */
-  public record Failure(String version, Kind kind, String change, String reason) {
+  public record Failure(
+      String version, Kind kind, String change, String reason, boolean isRejection) {
+
+    /** A failure that is not a rejection. */
+    public Failure(String version, Kind kind, String change, String reason) {
+      this(version, kind, change, reason, false);
+    }
 
     /** The kinds of failure, which differ in what clears them. */
     public enum Kind {

@@ -99,7 +99,9 @@ final class RolloutMessages {
               failure.version());
     }
     var comparison = comparison(context, failure);
-    if (comparison.isPresent() || context.isFailedRevert()) {
+    if (comparison.isPresent()
+        || context.isFailedRevert()
+        || rejectsUndecidedRecords(context, failure)) {
       return ("%s; if the record is bad, run %s to trust the version, so that onPoison applies and"
               + " the record produces no output. Otherwise, %s")
           .formatted(
@@ -109,6 +111,15 @@ final class RolloutMessages {
     }
     return "; %s. The runbook explains when to trust the version %s instead"
         .formatted(fix(context), failure.version());
+  }
+
+  /**
+   * Whether the version has rejected a record after the proven version was blocked without a
+   * decision. Such a version is usually the fix, but a trial accepts only the blocking records.
+   */
+  private static boolean rejectsUndecidedRecords(PlanningContext context, Failure failure) {
+    var trial = context.history().trial();
+    return failure.isRejection() && trial != null && !trial.baseline().undecided().isEmpty();
   }
 
   /**

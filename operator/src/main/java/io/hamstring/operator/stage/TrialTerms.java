@@ -1,7 +1,6 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState;
-import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialPolicy.Flag;
@@ -37,7 +36,7 @@ record TrialTerms(PlanningContext context, Trial trial) {
     var failures = trial.recordFailures();
     return new RolloutState(
         trial.isOutdated() ? RolloutState.outdated(proven) : proven,
-        new Baseline(trial.baseline().blocked(), tolerance(), trial.baseline().batchTime()),
+        trial.baseline().with(tolerance()),
         new TrialPolicy(
             context.request().trialDuration(),
             trial.version(),

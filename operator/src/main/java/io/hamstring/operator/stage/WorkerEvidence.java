@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What the reports of a stage's workers show about one version. */
@@ -42,7 +44,8 @@ record WorkerEvidence(LiveStage live, String version) {
   private static final int BATCH_SECONDS_STEP = 10;
 
   /** How a worker has failed. */
-  record WorkerFailure(Failure.Kind kind, String reason, boolean isKafkaUnreachable) {}
+  record WorkerFailure(
+      Failure.Kind kind, String reason, boolean isRejection, boolean isKafkaUnreachable) {}
 
   private Stream<WorkerReport> reports() {
     return live.podsOf(version).flatMap(pod -> pod.report().stream());
@@ -85,13 +88,13 @@ record WorkerEvidence(LiveStage live, String version) {
     var recovery = report.recovery();
     var isAtRecords = trial == null ? recovery == null : trial.failedAtRecords();
     return ReportedProblem.find(report, ProblemCode.TRIAL_FAILED)
-        .map(ReportedProblem::text)
         .map(
-            detail ->
+            failure ->
                 new WorkerFailure(
                     isAtRecords ? Failure.Kind.RECORDS : Failure.Kind.START,
                     "the new worker %s %s"
-                        .formatted(pod.name(), ReportedText.shortened(detail, MAX_DETAIL)),
+                        .formatted(pod.name(), ReportedText.shortened(failure.text(), MAX_DETAIL)),
+                    failure.is(ProblemCode.EXPLICIT_REJECTION),
                     recovery == null
                         || ReportedProblem.find(
                                 report, ProblemCode.TRANSPORT_LOST, ProblemCode.COMMIT_IN_DOUBT)
@@ -224,14 +227,7 @@ record WorkerEvidence(LiveStage live, String version) {
    * workers are on trial themselves.
    */
   Baseline extend(Baseline before, String onTrial) {
-    var blocked = new TreeSet<>(before.blocked());
-    reports()
-        .filter(report -> !report.diagnostics().awaitsProof())
-        .flatMap(report -> report.partitions().stream())
-        .flatMap(partition -> RolloutState.recordId(partition).stream())
-        .filter(id -> !before.blocked().contains(id))
-        .limit(Math.max(0, MAX_BLOCKED_RECORDS - blocked.size()))
-        .forEach(blocked::add);
+    var blocked = withRecords(before.blocked(), RolloutState::recordId);
     limitedInTrialsBefore(onTrial).forEach(partition -> moveBlock(blocked, partition));
     var batchTime =
         reports()
@@ -241,10 +237,24 @@ record WorkerEvidence(LiveStage live, String version) {
             .map(Duration::ofSeconds);
     return new Baseline(
         blocked,
+        withRecords(before.undecided(), RolloutState::undecidedRecordId),
         recentFailureRate(before.tolerance()),
         Stream.concat(Stream.of(before.batchTime()), batchTime)
             .max(Duration::compareTo)
             .orElseThrow());
+  }
+
+  private SortedSet<String> withRecords(
+      SortedSet<String> known, Function<PartitionReport, Optional<String>> recordId) {
+    var all = new TreeSet<>(known);
+    reports()
+        .filter(report -> !report.diagnostics().awaitsProof())
+        .flatMap(report -> report.partitions().stream())
+        .flatMap(partition -> recordId.apply(partition).stream())
+        .filter(id -> !known.contains(id))
+        .limit(Math.max(0, MAX_BLOCKED_RECORDS - known.size()))
+        .forEach(all::add);
+    return all;
   }
 
   private Stream<PartitionReport> limitedInTrialsBefore(String onTrial) {

@@ -3,6 +3,7 @@ package io.hamstring.operator.stage;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
@@ -15,12 +16,17 @@ import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.Wiring;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Explains why a stage with state waits at the fifth record of a new version. */
 class RolloutMessagesTest {
@@ -46,7 +52,29 @@ class RolloutMessagesTest {
     assertThat(messageWithRate(0)).contains("; fix the change").doesNotContain("kubectl");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "in-0@2, EXPLICIT_REJECTION, true",
+    "in-0@2, TRIAL_FAILED,       false",
+    ",       EXPLICIT_REJECTION, false"
+  })
+  void trustIsOfferedIfAVersionRejectsARecordAfterAnUndecidedOne(
+      String undecided, ProblemCode failure, boolean isOffered) {
+    var records = new TreeSet<>(Stream.ofNullable(undecided).toList());
+    var baseline = new Baseline(new TreeSet<>(), records, new Tolerance.None(), Duration.ZERO);
+
+    var message = message(0, baseline, failure);
+
+    assertThat(message.contains("hpl orders hamstring.io/trust-version=v2"))
+        .as(message)
+        .isEqualTo(isOffered);
+  }
+
   private static String messageWithRate(long recordsPerFailure) {
+    return message(recordsPerFailure, Baseline.NONE, ProblemCode.TRIAL_FAILED);
+  }
+
+  private static String message(long recordsPerFailure, Baseline baseline, ProblemCode failure) {
     var request =
         new StageRequest(
             "orders",
@@ -66,12 +94,13 @@ class RolloutMessagesTest {
     var history =
         RolloutHistory.proven("v1")
             .withFailureRateAndOutputs(Tolerance.ofRecordsPerFailure(recordsPerFailure), null)
-            .in(VersionState.ON_TRIAL, RolloutHistory.Trial.of("v2", Baseline.NONE));
-    return StagePlanner.plan(request, live(), Optional.of(history), true, StageLimits.DEFAULT, T0)
+            .in(VersionState.ON_TRIAL, RolloutHistory.Trial.of("v2", baseline));
+    return StagePlanner.plan(
+            request, live(failure), Optional.of(history), true, StageLimits.DEFAULT, T0)
         .message();
   }
 
-  private static LiveStage live() {
+  private static LiveStage live(ProblemCode failure) {
     var deployment =
         new LiveStage.Deployment(
             "v2",
@@ -87,14 +116,14 @@ class RolloutMessagesTest {
     return new LiveStage(
         "shop",
         Optional.of(deployment),
-        List.of(blockedWorker()),
+        List.of(blockedWorker(failure)),
         Optional.empty(),
         Optional.of(
             new LiveStage.Fallback(WIRING, Optional.empty(), false, Optional.empty(), true, false)),
         Optional.of(new LiveStage.Kafka(true, 4, 0)));
   }
 
-  private static StagePod blockedWorker() {
+  private static StagePod blockedWorker(ProblemCode failure) {
     var report =
         Report.of("new", 1)
             .recordsIn(4)
@@ -103,7 +132,7 @@ class RolloutMessagesTest {
             .report();
     var problem =
         new WorkerProblem(
-            WorkerProblem.Kind.TRIAL_FAILED, "fails at offset 5 of in-0: no amount", T0);
+            WorkerProblem.Kind.TRIAL_FAILED, failure, "fails at offset 5 of in-0: no amount", T0);
     var diagnostics =
         report.diagnostics().withTrial(new TrialReport(false, true, List.of()), List.of(problem));
     var poll =

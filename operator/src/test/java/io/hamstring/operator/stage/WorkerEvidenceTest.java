@@ -89,6 +89,17 @@ class WorkerEvidenceTest {
   }
 
   @Test
+  void baselineListsUndecidedRecordsApartFromBadOnes() {
+    var report = fresh().blocked(2, ProblemCode.UNDECIDED, "HTTP 500").report();
+
+    var baseline = of(report, LAG).extend(Baseline.NONE, "v3");
+
+    assertThat(baseline.blocked()).isEmpty();
+    assertThat(baseline.undecided()).containsExactly("in-2@5");
+    assertThat(of(fresh().report(), LAG).extend(baseline, "v3")).isEqualTo(baseline);
+  }
+
+  @Test
   void recordThatBlocksAWorkerOnTrialIsNotKnownToBeBad() {
     var trial = Diagnostics.NONE.withTrial(new TrialReport(false, true, List.of()), List.of());
     var report = fresh().waiting(2, WaitReason.POISON_RECORD).diagnostics(trial).report();
@@ -172,7 +183,8 @@ class WorkerEvidenceTest {
   }
 
   private static Baseline blockedAt(String... records) {
-    return new Baseline(new TreeSet<>(List.of(records)), new Tolerance.None(), Duration.ZERO);
+    return new Baseline(
+        new TreeSet<>(List.of(records)), new TreeSet<>(), new Tolerance.None(), Duration.ZERO);
   }
 
   private static Report fresh() {

@@ -5,6 +5,7 @@ import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulRecordProcessor;
+import java.io.IOException;
 import java.util.Objects;
 
 /**
@@ -30,7 +31,7 @@ public final class CountingStage implements StatefulRecordProcessor {
 
   @Override
   public void process(InputRecord record, StateStore store, RecordOutput output)
-      throws InterruptedException {
+      throws InterruptedException, IOException {
     var count = Objects.requireNonNullElse(store.getText(KEY), "0");
     if (hasNewFormat && count.endsWith(FULL)) {
       output.reject("the new version has a defect");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.hamstring.e2e.drill.FaultyStage;
+import io.hamstring.e2e.drill.RecordCounts;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -86,6 +87,29 @@ class TrialsTest {
     pipeline.awaitFailedRollout();
     pipeline.assertStillRuns(old);
     assertThat(pipeline.condition("Stalled").message).contains("the old workers continue");
+  }
+
+  @Test
+  @ResourceLock("third turn")
+  void aVersionThatRejectsTheRecordWhichAServiceAlwaysFailsPassesItsTrial() {
+    var record = "'\"r20\\.'";
+    var pipeline =
+        CLUSTER.create(
+            Manifest.of("service", 1)
+                .withClass(FaultyStage.class)
+                .withDeadLetters()
+                .withStage("replicas: 1, onPoison: {outageTolerance: 5s}")
+                .withStage("config: {failing: %s}".formatted(record)));
+    pipeline.traffic().start();
+    pipeline.awaitMessage("PoisonRecords", "the record may be valid", 180);
+
+    pipeline.apply(pipeline.first().withStage("config: {rejected: %s}".formatted(record)));
+
+    pipeline.traffic().awaitResultsOfNext(20, 240);
+    within(120, () -> assertThat(pipeline.stage().versionState).isEqualTo("Proven"));
+    assertThat(pipeline.traffic().counts())
+        .returns(1, RecordCounts::dead)
+        .returns(0, RecordCounts::repeated);
   }
 
   /** The pause is longer than a failed worker waits before its next attempt. */

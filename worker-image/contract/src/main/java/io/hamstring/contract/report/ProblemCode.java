@@ -132,6 +132,8 @@ public enum ProblemCode {
   // Specific codes of a failing record.
   /** The record is at fault, but the worker is not allowed to dead-letter or skip it. */
   BAD_RECORD,
+  /** Like {@link #BAD_RECORD}, but the stage's own code has rejected the record. */
+  EXPLICIT_REJECTION,
   /** The record is at fault, and {@code onPoison.maxConsecutive} has been reached. */
   FAILURE_LIMIT,
   /** The stage wrote an output, but has no output topic. */

@@ -2,6 +2,7 @@ package io.hamstring.contract.report;
 
 import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +33,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
   private static final String OUTDATED = ".outdated";
 
   private static final String BLOCKED = "blocked";
+  private static final String UNDECIDED = "undecided";
   private static final String RECORDS_PER_FAILURE = "records-per-failure";
   private static final String BATCH_SECONDS = "batch-seconds";
   private static final String TRIAL_SECONDS = "trial-seconds";
@@ -57,16 +60,29 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
    * its canary trial for having the same ones.
    *
    * @param blocked the records that block the proven workers, in {@link #recordId} format
+   * @param undecided the records that block the proven workers although they may be valid, in the
+   *     same format
    * @param tolerance how many records may fail on the new version
    * @param batchTime the duration of the proven version's slow batches
    */
-  public record Baseline(SortedSet<String> blocked, Tolerance tolerance, Duration batchTime) {
+  public record Baseline(
+      SortedSet<String> blocked,
+      SortedSet<String> undecided,
+      Tolerance tolerance,
+      Duration batchTime) {
 
     public static final Baseline NONE =
-        new Baseline(new TreeSet<>(), new Tolerance.None(), Duration.ZERO);
+        new Baseline(new TreeSet<>(), new TreeSet<>(), new Tolerance.None(), Duration.ZERO);
 
     public Baseline {
       blocked = Collections.unmodifiableSortedSet(new TreeSet<>(blocked));
+      undecided =
+          Collections.unmodifiableSortedSet(
+              undecided == null ? new TreeSet<>() : new TreeSet<>(undecided));
+    }
+
+    public Baseline with(Tolerance other) {
+      return new Baseline(blocked, undecided, other, batchTime);
     }
   }
 
@@ -91,6 +107,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
         entries.apply(ACCEPTED).strip(),
         new Baseline(
             new TreeSet<>(entries.apply(BLOCKED).lines().toList()),
+            new TreeSet<>(entries.apply(UNDECIDED).lines().toList()),
             Tolerance.ofRecordsPerFailure(number(entries.apply(RECORDS_PER_FAILURE))),
             Duration.ofSeconds(number(entries.apply(BATCH_SECONDS)))),
         new TrialPolicy(
@@ -128,6 +145,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
     var entries = new TreeMap<String, String>();
     policy.flags().forEach(flag -> entries.put(FLAGS.get(flag), policy.version()));
     entries.put(BLOCKED, String.join("\n", baseline.blocked()));
+    entries.put(UNDECIDED, String.join("\n", baseline.undecided()));
     entries.put(RECORDS_PER_FAILURE, entry(baseline.tolerance().recordsPerFailure()));
     entries.put(BATCH_SECONDS, entry(baseline.batchTime().toSeconds()));
     if (!policy.duration().equals(TrialPolicy.DEFAULT_DURATION)) {
@@ -165,12 +183,28 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
     return accepted.isEmpty() || version.isEmpty() || accepted.equals(version);
   }
 
-  /** The ID of the record that blocks a partition, as {@code topic-partition@offset}, if any. */
+  /**
+   * The ID of the record that blocks a partition, as {@code topic-partition@offset}, if the failure
+   * is attributed to that record.
+   */
   public static Optional<String> recordId(PartitionReport partition) {
-    return partition.waiting() != null
-            && partition.waiting().general().has(ProblemCode.Trait.BLAMES_RECORD)
-        ? Optional.of(
-            partition.topic() + "-" + partition.partition() + "@" + partition.waiting().offset())
-        : Optional.empty();
+    return idIf(partition, wait -> wait.general().has(ProblemCode.Trait.BLAMES_RECORD));
+  }
+
+  /** The ID of the record that blocks a partition, if that record may be valid. */
+  public static Optional<String> undecidedRecordId(PartitionReport partition) {
+    return idIf(partition, wait -> wait.general() == ProblemCode.UNDECIDED);
+  }
+
+  /** The ID of the record that blocks a partition, if the stage has explicitly rejected it. */
+  public static Optional<String> rejectedRecordId(PartitionReport partition) {
+    return idIf(partition, wait -> wait.code() == ProblemCode.EXPLICIT_REJECTION);
+  }
+
+  private static Optional<String> idIf(
+      PartitionReport partition, Predicate<PartitionWait> applies) {
+    return Optional.ofNullable(partition.waiting())
+        .filter(applies)
+        .map(wait -> partition.topic() + "-" + partition.partition() + "@" + wait.offset());
   }
 }

@@ -308,7 +308,7 @@ public final class FailurePolicy {
       return;
     }
     if (poisonRecords.isHeldByRollout(partition, failure.record())) {
-      poisonRecords.block(partition, failure, null);
+      poisonRecords.block(partition, failure, ProblemCode.BAD_RECORD);
     } else if (failing.hasFailedFor(tolerance, context.nanos())
         || !partitions.settings.givesUpRecords()) {
       waitAt(partition, ProblemCode.UNDECIDED, failure);

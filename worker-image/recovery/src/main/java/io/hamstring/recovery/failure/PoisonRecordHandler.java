@@ -148,7 +148,8 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       log.log(failure, "is omitted from the look-back that rebuilds the state");
       transactions.add(partitionState, new ProcessedBatch(batch, nothing, List.of(), List.of()));
     } else {
-      giveUp(partitionState, batch, nothing, List.of(failure), false);
+      boolean isExplicit = FailureCause.isExplicitRejection(failure.thrown());
+      giveUp(partitionState, batch, nothing, List.of(failure), isExplicit, false);
     }
   }
 
@@ -186,7 +187,10 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       partitionState.calls.passSingly();
       return;
     }
-    giveUp(partitionState, batch, result, failures, isQuick);
+    var cause = failures.getFirst().thrown();
+    boolean isExplicit =
+        cause == null || !onPoison.rejectDataErrors() || !FailureCause.mayBeDataError(cause);
+    giveUp(partitionState, batch, result, failures, isExplicit, isQuick);
   }
 
   private void giveUp(
@@ -194,9 +198,11 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       InFlightBatch batch,
       Result<?> result,
       List<RecordFailure> failures,
+      boolean isExplicit,
       boolean isQuick) {
     if (!canGiveUp(partitionState, failures.get(0).record())) {
-      block(partitionState, failures.get(0), null);
+      var code = isExplicit ? ProblemCode.EXPLICIT_REJECTION : ProblemCode.BAD_RECORD;
+      block(partitionState, failures.get(0), code);
       return;
     }
     var refusal = refusalOf(failures.get(0));
@@ -228,25 +234,24 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   /**
    * {@inheritDoc}
    *
-   * @param cause null if the settings or a rollout do not allow the record to be given up
+   * @param cause a specific code if the settings or a rollout do not allow the record to be given
+   *     up
    */
   @Override
   public void block(PartitionState partitionState, RecordFailure failure, ProblemCode cause) {
+    boolean isHeld = cause.waitReason() == null;
     // The series ends at the committed offset, so the limit does not apply to a look-back.
     boolean isAtLimit =
-        cause == null && !partitionState.isReplaying() && !partitionState.series.hasRoomFor(1);
+        isHeld && !partitionState.isReplaying() && !partitionState.series.hasRoomFor(1);
     var reason =
         isAtLimit
             ? FailureReport.atLimit(failure, partitions.settings.maxConsecutive())
             : failure.reason();
     var code =
         FailureCause.faultOfStage(failure.thrown())
-            .orElse(
-                isAtLimit
-                    ? ProblemCode.FAILURE_LIMIT
-                    : cause == null ? ProblemCode.BAD_RECORD : null);
+            .orElse(isAtLimit ? ProblemCode.FAILURE_LIMIT : cause);
     long offset = failure.record().offset();
-    if (cause == null) {
+    if (isHeld) {
       log.logBlock(partitionState, failure.withReason(reason));
     } else {
       log.logBlockWithSkip(partitionState, failure, offset + 1);
@@ -269,7 +274,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
                         offset,
                         reason,
                         context.now(),
-                        cause,
+                        isHeld ? null : cause,
                         null,
                         code));
     partitionState.waits.block(wait, context.nanos());

@@ -3,6 +3,8 @@ package io.hamstring.recovery.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.ProblemCode;
+import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.settings.BatchSettings;
@@ -20,6 +22,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Malformed records, busy services and many dead letters, with default settings. */
@@ -112,7 +115,30 @@ class EverydayFailuresTest {
 
     assertThat(scenario.texts(Scenario.DEAD)).isEmpty();
     assertThat(problem().orElseThrow())
-        .contains("NumberFormatException", "onPoison.rejectDataErrors");
+        .contains("NumberFormatException", "onPoison.rejectDataErrors", "rejects valid records");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rejection, EXPLICIT_REJECTION", "data error, BAD_RECORD", "status, BAD_RECORD"})
+  void aCanaryReportsWhetherItsCodeHasRejectedTheRecord(String failure, ProblemCode expected) {
+    write(1);
+    start(
+        (_, _) -> {
+          var status = new IOException("Server returned HTTP response code: 500");
+          switch (failure) {
+            case "rejection" -> throw new RecordRejectedException("no price", status);
+            case "data error" -> throw new NumberFormatException("<html>");
+            default -> throw status;
+          }
+        });
+    worker.isOnTrial = true;
+
+    scenario.runFor(Duration.ofSeconds(10));
+
+    assertThat(ReportedProblem.in(worker.processingLoop.report()))
+        .filteredOn(ReportedProblem::blocksAtRecord)
+        .extracting(ReportedProblem::code)
+        .containsExactly(expected);
   }
 
   @Test

@@ -100,7 +100,7 @@ class PoisonRecordTest {
     assertThat(scenario.outputs()).hasSize(25);
     assertThat(worker.processingLoop.report().partitions().get(0).waiting().offset()).isEqualTo(25);
     assertThat(worker.processingLoop.report().partitions().get(0).waiting().code())
-        .isEqualTo(ProblemCode.BAD_RECORD);
+        .isEqualTo(ProblemCode.EXPLICIT_REJECTION);
   }
 
   @Test

@@ -2,17 +2,18 @@ package io.hamstring.worker.rollout;
 
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.stage.Partition;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The records that a version may dead-letter or skip during its canary trial, without failing the
- * trial. These are replayed dead letters, and records that also block the proven version. Each
- * blocking record starts a range of up to {@link #RANGE_LENGTH} offsets that count as bad too.
+ * trial. These are replayed dead letters, and records that also block the proven version. A record
+ * that the proven version blames starts a range of up to {@link #RANGE_LENGTH} offsets that count
+ * as bad too.
  */
 final class KnownBadRecords {
 
@@ -39,19 +40,29 @@ final class KnownBadRecords {
    * record as the proven version. If the code is unproven and the stage has no dead-letter topic,
    * the range contains only the blocking record, because skipped records would be lost.
    *
-   * @param blockedRecords the IDs of the records that block the proven workers
+   * <p>If the proven version is undecided about its record, only an explicit rejection counts, and
+   * only for that record. A service outage blocks the proven version in the same way, so nothing
+   * suggests that the following records are bad.
+   *
    * @param runsProvenCode whether only {@code onPoison} differs from the proven version
    */
-  void update(WorkerReport report, Set<String> blockedRecords, boolean runsProvenCode) {
+  void update(WorkerReport report, Baseline baseline, boolean runsProvenCode) {
     int length = deadLetterTopic != null || runsProvenCode ? RANGE_LENGTH : 1;
     for (var partition : report.partitions()) {
-      if (RolloutState.recordId(partition).filter(blockedRecords::contains).isPresent()) {
-        long start = partition.waiting().offset();
-        ranges.put(
-            new Partition(partition.topic(), partition.partition()),
-            new Range(start, start + length));
+      if (RolloutState.recordId(partition).filter(baseline.blocked()::contains).isPresent()) {
+        mark(partition, length);
+      } else if (RolloutState.rejectedRecordId(partition)
+          .filter(baseline.undecided()::contains)
+          .isPresent()) {
+        mark(partition, 1);
       }
     }
+  }
+
+  private void mark(PartitionReport blocked, int length) {
+    long start = blocked.waiting().offset();
+    ranges.put(
+        new Partition(blocked.topic(), blocked.partition()), new Range(start, start + length));
   }
 
   /** Whether the record at this offset is known to be bad. Thread-safe. */
@@ -61,9 +72,13 @@ final class KnownBadRecords {
         || range != null && offset >= range.start() && offset < range.end();
   }
 
+  /** An undecided failure of an input record never counts, because the record may be valid. */
   boolean containsNextOf(PartitionReport report) {
-    return contains(
-        new Partition(report.topic(), report.partition()), FailedRecord.nextIn(report).offset());
+    return report.topic().equals(deadLetterTopic)
+        || RolloutState.undecidedRecordId(report).isEmpty()
+            && contains(
+                new Partition(report.topic(), report.partition()),
+                FailedRecord.nextIn(report).offset());
   }
 
   /**

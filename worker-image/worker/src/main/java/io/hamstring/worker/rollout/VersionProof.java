@@ -46,16 +46,24 @@ final class VersionProof {
    */
   private record Wait(long committed, Duration since, Duration time) {}
 
-  /** A failed attempt. The record is empty if the cause is not a record, as in an outage. */
-  record Failure(String detail, Optional<FailedRecord> record) {
+  /**
+   * A failed attempt.
+   *
+   * @param record empty if the cause is not a record, as in an outage
+   * @param isRejection whether the stage has explicitly rejected the record
+   */
+  record Failure(String detail, Optional<FailedRecord> record, boolean isRejection) {
 
     static Failure blockedIn(PartitionReport partition) {
       var record = FailedRecord.nextIn(partition);
-      return new Failure(record.describeError(partition.waiting().detail()), Optional.of(record));
+      return new Failure(
+          record.describeError(partition.waiting().detail()),
+          Optional.of(record),
+          partition.waiting().code() == ProblemCode.EXPLICIT_REJECTION);
     }
 
     static Failure timeout(Duration limit, Optional<FailedRecord> stuck) {
-      return new Failure(FailedRecord.describeTimeout(limit, stuck), stuck);
+      return new Failure(FailedRecord.describeTimeout(limit, stuck), stuck, false);
     }
   }
 
@@ -382,7 +390,7 @@ final class VersionProof {
         Stream.ofNullable(report.recovery())
             .filter(
                 recovery -> hasHadRecords && recovery.general().has(ProblemCode.Trait.FAILS_TRIAL))
-            .map(recovery -> new Failure(describe(recovery), Optional.empty()));
+            .map(recovery -> new Failure(describe(recovery), Optional.empty(), false));
     return Stream.concat(blocked, recovering).findFirst();
   }
 

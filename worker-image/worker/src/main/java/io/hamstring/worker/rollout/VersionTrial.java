@@ -4,6 +4,7 @@ import io.hamstring.contract.Backoff;
 import io.hamstring.contract.DurationFormat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.TrialPolicy.Flag;
 import io.hamstring.contract.report.TrialReport;
@@ -153,14 +154,15 @@ public final class VersionTrial {
   private void attempt(
       WorkerReport report, RolloutState rollout, TrialCriteria criteria, Duration now) {
     var isAlone = criteria.isAlone();
-    knownBad.update(report, rollout.baseline().blocked(), criteria.runsProvenCode());
+    knownBad.update(report, rollout.baseline(), criteria.runsProvenCode());
     var failure = proof.update(report, criteria, knownBad, now);
     checkJoin(report, now);
     if (proof.isProven()) {
       pass();
     } else if (failure.isPresent()) {
       failedRecord = failure.get().record().orElse(failedRecord);
-      recordFailure = problem(failure.get().detail(), recordFailure, report);
+      var code = failure.get().isRejection() ? ProblemCode.EXPLICIT_REJECTION : null;
+      recordFailure = problem(code, failure.get().detail(), recordFailure, report);
       if (!isAlone) {
         proof.startAgain(report, knownBad);
         withdraw(failure.get().detail(), now);
@@ -191,7 +193,7 @@ public final class VersionTrial {
     recoveringSince = recoveringSince == null ? now : recoveringSince;
     if (PERMANENT_FAILURES.contains(recovery.cause())
         || now.minus(recoveringSince).compareTo(MAX_JOIN_TIME) >= 0) {
-      joinFailure = problem(VersionProof.describe(recovery), joinFailure, report);
+      joinFailure = problem(null, VersionProof.describe(recovery), joinFailure, report);
     }
   }
 
@@ -228,8 +230,9 @@ public final class VersionTrial {
     worker.assignRole(WorkerRole.STANDBY);
   }
 
-  private static WorkerProblem problem(String reason, WorkerProblem earlier, WorkerReport report) {
+  private static WorkerProblem problem(
+      ProblemCode code, String reason, WorkerProblem earlier, WorkerReport report) {
     var since = earlier == null ? report.at() : earlier.since();
-    return new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, reason, since);
+    return new WorkerProblem(WorkerProblem.Kind.TRIAL_FAILED, code, reason, since);
   }
 }

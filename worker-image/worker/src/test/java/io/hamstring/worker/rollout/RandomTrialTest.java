@@ -78,7 +78,7 @@ class RandomTrialTest {
       var rollout =
           new RolloutState(
               "old",
-              new Baseline(blocked, tolerance, Duration.ZERO),
+              new Baseline(blocked, new TreeSet<>(), tolerance, Duration.ZERO),
               new TrialPolicy(Duration.ofSeconds(duration), "new", Set.of(Flag.JUDGED), Map.of()));
       for (int second = 0; second < 900 && !trial.isPassed(); second++) {
         var partitions = process().stream().toArray(PartitionReport[]::new);

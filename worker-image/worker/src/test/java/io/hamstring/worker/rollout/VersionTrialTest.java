@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ProblemCode;
+import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
@@ -284,7 +285,7 @@ class VersionTrialTest implements VersionTrial.Worker {
 
     rollout =
         flagged(
-            new Baseline(new TreeSet<>(), new Tolerance.Assumed(), Duration.ZERO),
+            new Baseline(new TreeSet<>(), new TreeSet<>(), new Tolerance.Assumed(), Duration.ZERO),
             Flag.FAILED,
             Flag.ALONE);
     run(10, BLOCKED);
@@ -361,6 +362,49 @@ class VersionTrialTest implements VersionTrial.Worker {
     assertThat(trial.mayGiveUpRecord(OWN, 4)).isFalse();
     assertThat(trial.mayGiveUpRecord(OWN, 104)).isTrue();
     assertThat(trial.mayGiveUpRecord(OWN, 105)).isFalse();
+  }
+
+  @Test
+  void rejectionOfARecordThatLeavesTheOldVersionUndecidedIsKnownToBeBad() {
+    rollout = withUndecided("in-0@5");
+    run(8, waitingAt(5, ProblemCode.EXPLICIT_REJECTION));
+
+    assertThat(failure()).isEmpty();
+    assertThat(trial.mayGiveUpRecord(OWN, 5)).isTrue();
+    assertThat(trial.mayGiveUpRecord(OWN, 6)).isFalse();
+    assertThat(trial.isPassed()).isFalse();
+
+    process(11, 1);
+    assertThat(trial.isPassed()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BAD_RECORD", "UNDECIDED", "POSSIBLE_OUTAGE"})
+  void otherFailureOfAnUndecidedRecordFailsTheTrial(ProblemCode code) {
+    rollout = withUndecided("in-0@5");
+    run(6, waitingAt(5, code));
+
+    assertThat(trial.mayGiveUpRecord(OWN, 5)).isFalse();
+    assertThat(failureCode()).isEqualTo(ProblemCode.TRIAL_FAILED);
+  }
+
+  @Test
+  void laterRejectionFailsTheTrialAndIsReportedAsSuch() {
+    rollout = withUndecided("in-0@5");
+    run(8, waitingAt(5, ProblemCode.EXPLICIT_REJECTION));
+    run(6, waitingAt(6, ProblemCode.EXPLICIT_REJECTION));
+
+    assertThat(failure()).hasValue("fails at offset 6 of in-0: HTTP 500");
+    assertThat(failureCode()).isEqualTo(ProblemCode.EXPLICIT_REJECTION);
+  }
+
+  @Test
+  void undecidedFailureAmongKnownBadRecordsFailsTheTrial() {
+    rollout = withBaseline(Set.of("in-0@5"), 0, Duration.ZERO);
+    run(1, BLOCKED);
+    run(6, waitingAt(7, ProblemCode.UNDECIDED));
+
+    assertThat(failure()).hasValue("fails at offset 7 of in-0: HTTP 500");
   }
 
   @Test
@@ -650,9 +694,30 @@ class VersionTrialTest implements VersionTrial.Worker {
         flagged(
             new Baseline(
                 new TreeSet<>(blocked),
+                new TreeSet<>(),
                 Tolerance.ofRecordsPerFailure(recordsPerFailure),
                 batchTime));
     return RolloutState.read(entry -> state.entries().getOrDefault(entry, ""));
+  }
+
+  private static RolloutState withUndecided(String record) {
+    var undecided = new TreeSet<>(Set.of(record));
+    var state =
+        flagged(new Baseline(new TreeSet<>(), undecided, new Tolerance.None(), Duration.ZERO));
+    return RolloutState.read(entry -> state.entries().getOrDefault(entry, ""));
+  }
+
+  private static PartitionReport waitingAt(long offset, ProblemCode code) {
+    var wait =
+        new PartitionWait(
+            WaitReason.POISON_RECORD, offset, "HTTP 500", Instant.EPOCH, code, null, code);
+    return partition(offset, Instant.EPOCH, wait);
+  }
+
+  private ProblemCode failureCode() {
+    return ReportedProblem.find(trial.addTo(report()), ProblemCode.TRIAL_FAILED)
+        .orElseThrow()
+        .code();
   }
 
   private static RecoveryInProgress recovery(FailureKind cause, String detail) {
