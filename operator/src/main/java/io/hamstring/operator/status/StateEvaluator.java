@@ -355,6 +355,13 @@ public final class StateEvaluator {
                     () -> evaluate(workers, rollout, monitored, window, thresholds, now, active)));
     if (workers.isStopped()) {
       var symptoms = evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
+      if (isStoppedExternally || workers.phase() == StagePhase.STOPPED_FOR_REPLAY) {
+        history
+            .flatMap(
+                window ->
+                    SymptomEvaluator.remainingBlock(monitored, window, thresholds, now, active))
+            .ifPresent(block -> symptoms.put(SymptomType.POISON_RECORDS, block));
+      }
       if (isStoppedExternally) {
         symptoms.put(
             SymptomType.FALLING_BEHIND,

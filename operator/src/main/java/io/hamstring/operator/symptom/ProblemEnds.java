@@ -1,5 +1,6 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
@@ -7,6 +8,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,12 +24,21 @@ record ProblemEnds(StageEvidence evidence) {
     if (active == null) {
       return found;
     }
-    var waiting = active.records().stream().filter(this::mayStillWait).toList();
+    boolean isBlock = active.reason().equals(ProblemReason.PARTITION_BLOCKED.id());
+    var waiting =
+        active.records().stream()
+            .filter(record -> !isReportedAgain(record) && !isRewound(record))
+            .filter(record -> !hasPassed(record) || isBlock && isStuckAfter(record))
+            .toList();
     if (found.status() == ConditionStatus.TRUE
         && !found.reason().equals(ProblemReason.RECORDS_SKIPPED.id())) {
       return found.reason().equals(active.reason())
           ? found.waitingAt(Stream.concat(waiting.stream(), found.records().stream()).toList())
           : found;
+    }
+    if (isBlock && !waiting.isEmpty() && active.records().stream().anyMatch(this::hasPassed)) {
+      // The earlier message may advise skipping a record that has passed.
+      return RecordRules.stillBlocked(evidence, waiting);
     }
     if (!active.records().isEmpty()) {
       return waiting.isEmpty() ? found.withEndedReasons(active.reason()) : active;
@@ -112,8 +123,38 @@ record ProblemEnds(StageEvidence evidence) {
         .allMatch(member -> workers.contains(member.instanceId()));
   }
 
-  private boolean mayStillWait(WaitingRecord record) {
-    return !hasPassed(record) && !isReportedAgain(record);
+  private boolean isRewound(WaitingRecord record) {
+    return committedOffsetIn(record).filter(offset -> offset < record.committed()).isPresent();
+  }
+
+  /**
+   * Whether later records wait without progress although this one has passed. A skip moves the
+   * offset without any processing, and a worker retries the next failing record for minutes before
+   * it reports another block.
+   */
+  private boolean isStuckAfter(WaitingRecord record) {
+    var partition = record.topicPartition();
+    if (evidence.latest().lagOf(partition).toOptional().orElse(0) == 0) {
+      return false;
+    }
+    var owners =
+        evidence.freshReports().stream()
+            .filter(report -> report.partitions().stream().anyMatch(record::isIn))
+            .toList();
+    boolean isRetrying =
+        owners.stream()
+            .anyMatch(
+                report -> ReportedProblem.find(report, ProblemCode.NO_RECORD_SUCCEEDS).isPresent());
+    var stalledSince = evidence.window().stalledSince().get(partition);
+    return owners.isEmpty()
+        || committedOffsetIn(record).equals(Optional.of(record.offset() + 1))
+        || isRetrying && stalledSince != null && stalledSince.isBefore(evidence.latest().at());
+  }
+
+  private Optional<Long> committedOffsetIn(WaitingRecord record) {
+    return Optional.ofNullable(evidence.latest().partitions().get(record.topicPartition()))
+        .map(offsets -> offsets.committed().toOptional().orElse(-1))
+        .filter(offset -> offset >= 0);
   }
 
   /**
@@ -138,7 +179,7 @@ record ProblemEnds(StageEvidence evidence) {
       return true;
     }
     var latest = evidence.latest();
-    var offsets = latest.partitions().get(new Partition(record.topic(), record.partition()));
+    var offsets = latest.partitions().get(record.topicPartition());
     if (offsets == null) {
       return !latest.partitions().isEmpty() && !latest.topicProblems().containsKey(record.topic());
     }

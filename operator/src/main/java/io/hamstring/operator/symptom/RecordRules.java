@@ -103,7 +103,8 @@ final class RecordRules {
    * code does not show whether the record is bad or a limit was reached.
    */
   private static Message remedy(StageEvidence evidence, ReportedProblem blocked) {
-    if (!blocked.is(ProblemCode.BAD_RECORD, ProblemCode.UNDECIDED)) {
+    if (!blocked.is(
+        ProblemCode.BAD_RECORD, ProblemCode.EXPLICIT_REJECTION, ProblemCode.UNDECIDED)) {
       return Message.plain("");
     }
     var ofTimeout =
@@ -139,6 +140,20 @@ final class RecordRules {
         evidence,
         blocked,
         oldest -> Message.of("; wait for the rollout, which is replacing this worker"));
+  }
+
+  /** The alert for partitions that were blocked, while no worker reports a blocking record. */
+  static ObservedCondition stillBlocked(StageEvidence evidence, List<WaitingRecord> records) {
+    return evidence
+        .alert(
+            ProblemReason.PARTITION_BLOCKED,
+            records.size(),
+            "stage %s has not resumed in %s, where records are still waiting; wait for the workers to"
+                + " retry them. If they fail too, fix the cause or reject them in the code, because a"
+                + " skip passes only one record",
+            StageEvidence.listed(
+                records.stream().map(WaitingRecord::topicPartition).distinct().toList()))
+        .waitingAt(records);
   }
 
   private static ObservedCondition blockedAlert(

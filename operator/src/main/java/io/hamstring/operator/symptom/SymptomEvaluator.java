@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 public final class SymptomEvaluator {
@@ -102,6 +103,20 @@ public final class SymptomEvaluator {
     RetentionRules.anyRisk(evidence)
         .ifPresent(risk -> conditions.put(SymptomType.RETENTION_RISK, risk));
     return conditions;
+  }
+
+  /** The active {@code PartitionBlocked} symptom, if it outlasts a stop of the workers. */
+  public static Optional<ObservedCondition> remainingBlock(
+      MonitoredStage stage,
+      ObservationWindow window,
+      SymptomThresholds thresholds,
+      Instant now,
+      Map<SymptomType, ObservedCondition> active) {
+    var evidence = new StageEvidence(stage, window, thresholds, now, active);
+    return Optional.of(SymptomType.POISON_RECORDS)
+        .filter(active::containsKey)
+        .map(type -> new ProblemEnds(evidence).decide(type, RecordRules.poisonRecords(evidence)))
+        .filter(condition -> !condition.records().isEmpty());
   }
 
   /** Keeps the symptoms of a stage without workers as they are. */

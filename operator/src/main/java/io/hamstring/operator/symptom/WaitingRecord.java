@@ -3,12 +3,18 @@ package io.hamstring.operator.symptom;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A record that blocks a partition. It is stored as JSON in {@code status.memory}. */
+/**
+ * A record that blocks a partition. It is stored as JSON in {@code status.memory}.
+ *
+ * @param committed the committed offset while the record blocked the partition; 0 or less if
+ *     unknown
+ */
 public record WaitingRecord(
-    @JsonProperty(required = true) String topic, int partition, long offset) {
+    @JsonProperty(required = true) String topic, int partition, long offset, long committed) {
 
   /**
    * The records that block these partitions. A record counts as passed once the committed offset
@@ -22,8 +28,15 @@ public record WaitingRecord(
         .map(
             partition ->
                 new WaitingRecord(
-                    partition.topic(), partition.partition(), partition.waiting().offset()))
+                    partition.topic(),
+                    partition.partition(),
+                    partition.waiting().offset(),
+                    partition.committed()))
         .toList();
+  }
+
+  Partition topicPartition() {
+    return new Partition(topic, partition);
   }
 
   boolean isIn(PartitionReport report) {

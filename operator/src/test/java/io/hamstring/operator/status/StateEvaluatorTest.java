@@ -207,7 +207,7 @@ class StateEvaluatorTest {
     var later = resolved(resource(5, stored), 3600);
 
     assertThat(later.conditions().activeIn("detector").get(SymptomType.POISON_RECORDS).records())
-        .containsExactly(new WaitingRecord("in", 0, 7));
+        .containsExactly(new WaitingRecord("in", 0, 7, 0));
     assertThat(
             later
                 .conditions()

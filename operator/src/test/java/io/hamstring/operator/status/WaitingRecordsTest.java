@@ -4,7 +4,11 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.autoscaler.ScalingPlan;
 import io.hamstring.operator.condition.PipelineConditions;
@@ -21,6 +25,7 @@ import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.symptom.SymptomCauses;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.ReportParts;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StagePhase;
@@ -45,12 +50,13 @@ class WaitingRecordsTest {
   private static final String STAGE =
       "{name: %s, type: alerter, inputs: {topics: [in]}, batch: {timeout: 20s}, %s}";
   private static final String EXTERNAL = "True ScaledToZeroExternally";
+  private static final String BLOCKED = "True PartitionBlocked";
   private static final String LATE = "True MaxWaitExceeded";
 
   private final TelemetryStore store = new TelemetryStore();
   private final StateEvaluator evaluator =
       new StateEvaluator(store, new TelemetryConfig(Duration.ofSeconds(5), TimeScale.REAL_TIME));
-  private final Report report = Report.of("w-0", 1).owning(0).owning(1);
+  private Report report = Report.of("w-0", 1).owning(0).owning(1);
   private PipelineConditions conditions = PipelineConditions.notObserved();
   private StagePhase phase = StagePhase.RUNNING;
   private String fields = "";
@@ -179,6 +185,85 @@ class WaitingRecordsTest {
     expectFor(400, "FallingBehind", "True NothingProcessed");
     assertThat(SymptomCauses.causeOf(SymptomType.FALLING_BEHIND, conditions.activeIn("a")))
         .contains(SymptomType.POISON_RECORDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void aSkipDoesNotClearTheBlockWhileTheNextRecordIsStuck(int goodRecords) {
+    blockAndReplayTo(committed + 1);
+    expectFor(20, "Healthy", "False");
+
+    committed += goodRecords;
+    var retrying = new WorkerProblem(WorkerProblem.Kind.NO_RECORD_SUCCEEDS, "HTTP 500", T0);
+    report.diagnostics(ReportParts.problems(List.of(retrying)));
+    expectFor(60, "PoisonRecords", BLOCKED);
+    restartOperator();
+    expectFor(60, "PoisonRecords", BLOCKED);
+    assertThat(condition("PoisonRecords")).contains("in-0").doesNotContain("--offset 10");
+
+    report = Report.of("w-0", 1).owning(0).owning(1);
+    capacity = 1;
+    run(20);
+    assertThat(condition("PoisonRecords")).startsWith("False");
+  }
+
+  @Test
+  void aSkipOfTheLastRecordClearsTheBlock() {
+    end = committed + 1;
+    blockAndReplayTo(end);
+    run(15);
+
+    assertThat(condition("PoisonRecords")).startsWith("False");
+  }
+
+  @Test
+  void aSkipClearsTheBlockOfASlowStageWithItsFirstCommit() {
+    blockAndReplayTo(committed + 1);
+    expectFor(25, "PoisonRecords", BLOCKED);
+    committed++;
+    run(15);
+
+    expectFor(10, "PoisonRecords", "False");
+  }
+
+  @Test
+  void aRewindClearsTheBlock() {
+    blockAndReplayTo(2);
+    run(15);
+
+    assertThat(condition("PoisonRecords")).startsWith("False");
+  }
+
+  @Test
+  void aRetryKeepsTheBlockUntilTheRecordSucceeds() {
+    blockAndReplayTo(committed);
+    expectFor(120, "PoisonRecords", BLOCKED);
+    assertThat(condition("PoisonRecords")).contains("--offset 10");
+
+    capacity = 1;
+    run(20);
+    assertThat(condition("PoisonRecords")).startsWith("False");
+  }
+
+  /**
+   * The worker that starts after the replay reports no wait, because it retries the record first.
+   */
+  private void blockAndReplayTo(long offset) {
+    replicas = 1;
+    var wait = PartitionWait.of(ProblemCode.UNDECIDED, committed, "HTTP 500", T0);
+    var blocked = new PartitionReport("in", 0, 1, T0, committed, committed, 0, 0, true, T0, wait);
+    report = Report.of("w-0", 1).partitions(List.of(blocked));
+    run(10);
+
+    replicas = 0;
+    phase = StagePhase.STOPPED_FOR_REPLAY;
+    expectFor(20, "PoisonRecords", BLOCKED);
+    committed = offset;
+    run(5);
+    phase = StagePhase.RUNNING;
+    run(5);
+    replicas = 1;
+    report = Report.of("w-0", 1).owning(0).owning(1);
   }
 
   private void drainSlowly() {
