@@ -75,12 +75,14 @@ final class DataLossRules {
               ProblemReason.CLUSTER_REPLACED,
               1,
               "stage %s: the Kafka cluster at its address has the ID %s instead of %s, and"
-                  + " lacks the group's offsets%s. Its state and its unread records may be gone"
-                  + " too; set spec.suspend until you have checked that the address points to the"
-                  + " right cluster",
+                  + " lacks the group's offsets%s%s",
               loss.clusterId(),
               loss.formerClusterId(),
-              loss.falls().isEmpty() ? "" : " (" + formerOffsets(loss) + ")");
+              loss.falls().isEmpty() ? "" : " (" + formerOffsets(loss) + ")",
+              Message.of(
+                  evidence.window().group().lost().isEmpty()
+                      ? ". Its state and its unread records may be gone too; set spec.suspend until you have checked that the address points to the right cluster"
+                      : ", so the operator starts no worker; fix the address, or set the offsets with the runbook's steps"));
       case LOG_TRUNCATED ->
           evidence.alert(
               ProblemReason.LOG_TRUNCATED,

@@ -1,6 +1,7 @@
 package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.report.OffsetJump;
+import io.hamstring.operator.telemetry.LastOffset.Fate;
 import io.hamstring.operator.telemetry.Partition;
 import java.time.Duration;
 import java.util.Comparator;
@@ -44,14 +45,8 @@ final class OffsetRules {
                       : "so records may be repeated or skipped; check the stage's output")));
     }
     var history = evidence.window().group();
-    if (!history.lost().isEmpty()) {
-      return Optional.of(
-          evidence.alert(
-              ProblemReason.OFFSETS_MISSING,
-              history.lost().size(),
-              "stage %s: the committed offsets of %s have expired, and the operator cannot restore"
-                  + " them, so it starts no worker; set the offsets with the runbook's steps",
-              StageEvidence.listed(history.lost())));
+    if (history.lostFate().isPresent()) {
+      return Optional.of(lostOffsets(evidence, history.lostFate().get(), history.lost()));
     }
     var restorable = history.restorable();
     if (restorable.values().stream()
@@ -75,6 +70,25 @@ final class OffsetRules {
                     + " workers repeat or skip records; keep the stage stopped with"
                     + " spec.suspend until you have set the offsets with the runbook's steps",
                 StageEvidence.listed(vanished)));
+  }
+
+  private static ObservedCondition lostOffsets(
+      StageEvidence evidence, Fate fate, List<Partition> lost) {
+    return evidence.alert(
+        fate == Fate.CLUSTER_REPLACED
+            ? ProblemReason.CLUSTER_REPLACED
+            : ProblemReason.OFFSETS_MISSING,
+        lost.size(),
+        "stage %s: the committed offsets of %s %s, so it starts no worker; set the offsets with the"
+            + " runbook's steps",
+        StageEvidence.listed(lost),
+        Message.of(
+            switch (fate) {
+              case CLUSTER_REPLACED ->
+                  "are missing in the new Kafka cluster that the operator finds at the address";
+              case UNEXPLAINED -> "expired or were deleted, and the operator cannot tell which";
+              default -> "have expired, and the operator cannot restore them";
+            }));
   }
 
   /**

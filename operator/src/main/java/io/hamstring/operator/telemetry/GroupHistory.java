@@ -5,7 +5,9 @@ import io.hamstring.operator.telemetry.PersistedWindow.Expiry;
 import io.hamstring.operator.telemetry.PersistedWindow.Source;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What the operator remembers of a stage's consumer group. It tells whether the group commits,
@@ -40,6 +43,8 @@ public record GroupHistory(
   /** Kafka's default of {@code offsets.retention.minutes}. */
   public static final Duration DEFAULT_RETENTION = Duration.ofDays(7);
 
+  private static final int MAX_FORMER_OFFSETS = 32;
+
   static GroupHistory of(PersistedWindow memory) {
     var expiry = memory.expiryOrNone();
     return new GroupHistory(
@@ -54,21 +59,52 @@ public record GroupHistory(
 
   /** Why no worker is allowed to start, with the remedy; empty if nothing is known against it. */
   public Optional<String> obstacle() {
-    var lost = lost();
-    if (!lost.isEmpty()) {
-      return Optional.of(
-          Runbook.pointTo(
-              "DataLoss",
-              ("the offsets of %s%s have expired, so no worker starts; set them with a fromTime"
-                      + " request. A time that is too early repeats records, and one that is too"
-                      + " late skips them")
-                  .formatted(
-                      lost.getFirst(),
-                      lost.size() == 1 ? "" : " and " + (lost.size() - 1) + " more")));
+    if (lostFate().isPresent()) {
+      return Optional.of(Runbook.pointTo("DataLoss", describeLoss(lostFate().get())));
     }
     return restorable().isEmpty()
         ? Optional.empty()
         : Optional.of("its offsets have expired, and the operator is restoring them");
+  }
+
+  private String describeLoss(Fate fate) {
+    var lost = lost();
+    var places = lost.getFirst() + andMore(lost.size() - 1);
+    var byTime =
+        "set them with a fromTime request. A time that is too early repeats records, and one that"
+            + " is too late skips them";
+    if (fate == Fate.CLUSTER_REPLACED) {
+      return ("the address leads to another Kafka cluster, which lacks the offsets of %s, so no"
+              + " worker starts; fix the address, or mirror the offsets. Otherwise, %s")
+          .formatted(places, byTime);
+    }
+    var known = formerOffsets();
+    if (known.isEmpty()) {
+      return "the offsets of %s have expired%s, so no worker starts; %s"
+          .formatted(places, fate == Fate.EXPIRED ? "" : " or were deleted", byTime);
+    }
+    return ("the offsets of %s expired or were deleted, so no worker starts; to continue, set the"
+            + " former offsets with a fromOffsets request. To start over, which repeats all results,"
+            + " use a fromBeginning request. The former offsets are %s%s")
+        .formatted(
+            places,
+            known.entrySet().stream()
+                .map(offset -> offset.getKey() + " at " + offset.getValue())
+                .collect(Collectors.joining(", ")),
+            andMore(lost.size() - known.size()));
+  }
+
+  private static String andMore(int count) {
+    return count == 0 ? "" : " and " + count + " more";
+  }
+
+  /** The first few offsets that a user may want to set again, by partition name. */
+  private Map<String, Long> formerOffsets() {
+    var known = new LinkedHashMap<String, Long>();
+    offsetsWhere(last -> last.fate() == Fate.UNEXPLAINED && last.offset() >= 0).entrySet().stream()
+        .limit(MAX_FORMER_OFFSETS)
+        .forEach(entry -> known.put(entry.getKey().toString(), entry.getValue().offset()));
+    return known;
   }
 
   private SortedMap<Partition, LastOffset> offsetsWhere(Predicate<LastOffset> condition) {
@@ -89,6 +125,14 @@ public record GroupHistory(
   /** The partitions whose offsets a user must set before a worker starts. */
   public List<Partition> lost() {
     return List.copyOf(offsetsWhere(LastOffset::isLost).keySet());
+  }
+
+  /** Why the {@link #lost} offsets are missing; empty if there are none. */
+  public Optional<Fate> lostFate() {
+    return offsets.values().stream()
+        .filter(LastOffset::isLost)
+        .map(LastOffset::fate)
+        .max(Comparator.naturalOrder());
   }
 
   /** The partitions whose offsets are gone, and in which workers start without them. */
@@ -180,6 +224,9 @@ public record GroupHistory(
             ? former.offsetsMissingIn(poll)
             : isSameGroup || isSameAddress ? offsets : Map.<Partition, LastOffset>of();
     var ifMissing = isSameGroup && now.cluster() != null ? usage.fateAt(poll) : Fate.DELETED;
+    if (lastSource() != null && lastSource().isReplacedBy(now)) {
+      ifMissing = Fate.CLUSTER_REPLACED;
+    }
     var next = new HashMap<Partition, LastOffset>();
     for (var partition : poll.partitions().keySet()) {
       LastOffset.after(poll, partition, before.get(partition), ifMissing)
@@ -199,13 +246,17 @@ public record GroupHistory(
         PersistedWindow.EMPTY);
   }
 
+  private Source lastSource() {
+    return source == null ? former.source() : source;
+  }
+
   private String offsetsId() {
     return source == null ? former.offsetsId() : source.id();
   }
 
   /** A cluster that has given its ID before must give it again. */
   private boolean hasAllOffsets(StageObservation poll) {
-    var known = source == null ? former.source() : source;
+    var known = lastSource();
     return poll.retention().offsetsId() != null
         && (poll.origins().clusterId() != null || known == null || known.cluster() == null)
         && poll.group().isKnown()
@@ -245,8 +296,16 @@ public record GroupHistory(
   private Expiry expiryToPersist(StageObservation latest) {
     var isStopped = hasAny(last -> last.fate().stopsStage());
     var expiry =
-        new Expiry(usage.usedAt(), usage.retention(), isStopped ? source : null, isDeleted());
-    return latest.hasStartedWorker() || !hadOffsets() && !isStopped || expiry.equals(Expiry.NONE)
+        new Expiry(
+            usage.usedAt(),
+            usage.retention(),
+            isStopped ? source : null,
+            isDeleted(),
+            lostFate().filter(fate -> fate != Fate.EXPIRED).orElse(null),
+            formerOffsets().isEmpty() ? null : formerOffsets());
+    return latest.hasStartedWorker() && lostFate().isEmpty()
+            || !hadOffsets() && !isStopped
+            || expiry.equals(Expiry.NONE)
         ? null
         : expiry;
   }

@@ -23,19 +23,28 @@ record GroupUsage(Instant usedAt, Instant unusedSince, Duration retention, Insta
 
   /** Whether no worker has renewed the offsets for half of their retention. */
   boolean isHalfOver(Instant now) {
+    return hasPassed(orDefault(retention).dividedBy(2), now);
+  }
+
+  private boolean hasPassed(Duration time, Instant now) {
     var since = usedAt == null ? unusedSince : usedAt;
-    var time = Objects.requireNonNullElse(retention, GroupHistory.DEFAULT_RETENTION);
-    return since != null && !now.isBefore(since.plus(time.dividedBy(2)));
+    return since != null && !now.isBefore(since.plus(time));
+  }
+
+  private static Duration orDefault(Duration retention) {
+    return Objects.requireNonNullElse(retention, GroupHistory.DEFAULT_RETENTION);
   }
 
   /** Tells from the time of a poll why it misses an offset. */
   Fate fateAt(StageObservation poll) {
     var stated = retentionIn(poll);
-    return usedAt == null
-            || stated == null
-            || !poll.at().isBefore(usedAt.minus(RENEWAL_INTERVAL).plus(stated))
-        ? Fate.EXPIRED
-        : Fate.DELETED;
+    if (hasPassed(orDefault(stated).minus(RENEWAL_INTERVAL), poll.at())) {
+      return Fate.EXPIRED;
+    }
+    if (usedAt == null) {
+      return Fate.UNEXPLAINED;
+    }
+    return stated == null ? Fate.EXPIRED : Fate.DELETED;
   }
 
   private Duration retentionIn(StageObservation poll) {

@@ -25,6 +25,10 @@ public record LastOffset(
   public enum Fate {
     PRESENT,
     EXPIRED,
+    /** The offset has expired or was deleted, and the group's history is too short to tell. */
+    UNEXPLAINED,
+    /** The address leads to another cluster, which does not have the offset. */
+    CLUSTER_REPLACED,
     /** The offset has vanished in a way that does not keep workers from starting. */
     DELETED;
 
@@ -66,13 +70,21 @@ public record LastOffset(
     if (before == null) {
       return Optional.empty();
     }
-    var isNew = before.fate == Fate.PRESENT;
+    var hasMoved = ifMissing == Fate.CLUSTER_REPLACED && before.fate != Fate.DELETED;
+    var isNew = before.fate == Fate.PRESENT || hasMoved;
     var fate = isNew ? ifMissing : before.fate;
-    var isIntact = before.metadata != null && !topicId.isEmpty() && end >= before.logEnd;
-    // Running workers resume from the offsets in their memory, and an empty log needs no decision.
-    if (!isSameTopic
-        || !poll.group().members().isEmpty() && (isNew || poll.hasStartedWorker())
-        || !isIntact && (poll.hasStartedWorker() || logEnd == 0)) {
+    var isIntact =
+        fate == Fate.EXPIRED
+            && before.metadata != null
+            && !topicId.isEmpty()
+            && end >= before.logEnd;
+    // Running workers resume from the offsets in their memory, but only in the same cluster.
+    var isRemembered =
+        fate != Fate.CLUSTER_REPLACED
+            && (!poll.group().members().isEmpty() && (isNew || poll.hasStartedWorker())
+                || !isIntact && poll.hasStartedWorker());
+    var repeatsNothing = hasMoved ? before.offset == 0 : !isSameTopic;
+    if (isRemembered || repeatsNothing || !isIntact && logEnd == 0) {
       fate = Fate.DELETED;
     }
     var metadata = isIntact ? before.metadata : null;

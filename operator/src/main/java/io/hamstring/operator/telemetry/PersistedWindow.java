@@ -67,11 +67,23 @@ public record PersistedWindow(
   /**
    * @param expiredIn null unless offsets are missing that must be set before a worker starts
    * @param deleted whether all offsets were deleted on purpose
+   * @param fate why the offsets are missing; null if they have expired, as in earlier releases
+   * @param formerOffsets the first few of the missing offsets by partition name, or null
    */
   @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-  public record Expiry(Instant usedAt, Duration retention, Source expiredIn, boolean deleted) {
+  public record Expiry(
+      Instant usedAt,
+      Duration retention,
+      Source expiredIn,
+      boolean deleted,
+      Fate fate,
+      Map<String, Long> formerOffsets) {
 
-    static final Expiry NONE = new Expiry(null, null, null, false);
+    static final Expiry NONE = new Expiry(null, null, null, false, null, null);
+
+    long formerOffset(Partition partition) {
+      return formerOffsets == null ? -1 : formerOffsets.getOrDefault(partition.toString(), -1L);
+    }
   }
 
   /**
@@ -89,10 +101,13 @@ public record PersistedWindow(
           ReachedOffset.hashOf(poll.origins().topicIds().values().stream()));
     }
 
+    /** Whether another cluster responds at the same address. */
+    boolean isReplacedBy(Source now) {
+      return now.id.equals(id) && cluster != null && !cluster.equals(now.cluster);
+    }
+
     boolean matches(Source now) {
-      return now.id.equals(id)
-          && Objects.equals(now.cluster, cluster)
-          && (topics == null || topics.isEmpty() || topics.equals(now.topics));
+      return now.id.equals(id) && (topics == null || topics.isEmpty() || topics.equals(now.topics));
     }
   }
 
@@ -149,17 +164,24 @@ public record PersistedWindow(
     var missing = new HashMap<Partition, LastOffset>();
     for (var partition : poll.partitions().keySet()) {
       var topicId = poll.origins().topicIds().getOrDefault(partition.topic(), "");
-      missing.put(partition, new LastOffset(-1, null, topicId, 0, since, fate, poll.at()));
+      long offset = expiryOrNone().formerOffset(partition);
+      missing.put(partition, new LastOffset(offset, null, topicId, 0, since, fate, poll.at()));
     }
     return missing;
   }
 
   private Fate fateIn(Source now, long found) {
-    if (expiryOrNone().deleted() || source() == null || !source().matches(now)) {
+    if (expiryOrNone().deleted() || source() == null) {
+      return Fate.DELETED;
+    }
+    if (source().isReplacedBy(now)) {
+      return Fate.CLUSTER_REPLACED;
+    }
+    if (!source().matches(now)) {
       return Fate.DELETED;
     }
     if (expiryOrNone().expiredIn() != null) {
-      return Fate.EXPIRED;
+      return Objects.requireNonNullElse(expiryOrNone().fate(), Fate.EXPIRED);
     }
     return found < (offsets.sum() == null ? 0 : offsets.sum().offset())
         ? Fate.PRESENT

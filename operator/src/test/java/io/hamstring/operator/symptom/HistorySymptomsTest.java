@@ -110,6 +110,16 @@ class HistorySymptomsTest {
   }
 
   @Test
+  void clusterWithTheInputButNoOffsetsStaysReportedAfterARestart() {
+    kafka = kafka.mirroredTo("B").withoutOffset(0).withoutOffset(1);
+    assertLoss(pollTwice(), "ClusterReplaced", "ID B instead of A", "starts no worker");
+
+    stage.restartOperator();
+
+    assertLoss(poll(), "ClusterReplaced", "in-0, in-1", "starts no worker");
+  }
+
+  @Test
   void clusterOfARunningStageIsRememberedAcrossARestart() {
     stage.restartOperator();
     kafka = new KafkaContent("B");

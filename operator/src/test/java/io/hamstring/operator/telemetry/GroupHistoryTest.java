@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stage that stops after its first poll, on brokers that keep offsets for an hour. */
@@ -182,12 +185,96 @@ class GroupHistoryTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void otherClusterHasNoExpiredOffsets(boolean isOperatorDown) {
+  void otherClusterWithTheInputStartsNoWorkerUntilEachOffsetIsSet(boolean isOperatorDown) {
     if (isOperatorDown) {
       restartOperator();
     }
+    var other = withoutOffsets().mirroredTo("B");
 
-    assertThat(see(withoutOffsets().mirroredTo("B").polledAt(LATE)).obstacle()).isEmpty();
+    assertThat(see(other.polledAt(10)).lost()).containsExactly(FIRST, SECOND);
+    see(other.toolResets(0, 400).polledAt(15));
+    restartOperator();
+    var history = see(other.polledAt(20));
+    assertThat(history.restorable()).isEmpty();
+    assertThat(history.obstacle().orElseThrow()).contains("another Kafka cluster", "in-1");
+    assertThat(see(other.toolResets(1, 200).polledAt(25)).obstacle()).isEmpty();
+  }
+
+  @Test
+  void otherClusterStopsARunningStageUntilTheAddressIsFixed() {
+    var other = kafka.mirroredTo("B").withoutOffset(0).withoutOffset(1);
+    see(withWorker(kafka.polledAt(10)));
+
+    assertThat(see(withWorker(other.polledAt(15))).lost()).containsExactly(FIRST, SECOND);
+    assertThat(see(withWorker(other.polledAt(20))).lost()).containsExactly(FIRST, SECOND);
+    assertThat(see(kafka.polledAt(25)).obstacle()).isEmpty();
+  }
+
+  @Test
+  void otherClusterDoesNotEndTheWaitForExpiredOffsets() {
+    see(withoutOffsets().polledAt(LATE));
+
+    assertThat(see(kafka.mirroredTo("B").polledAt(LATE + 5)).lost()).hasSize(2);
+  }
+
+  enum HarmlessChange {
+    MIRROR_WITH_OFFSETS(old -> old.mirroredTo("B").logEnds(0, 70).toolResets(0, 70)),
+    MIRROR_WITH_AN_EMPTY_PARTITION(old -> old.mirroredTo("B").withoutOffset(1).logEnds(1, 0)),
+    MIRROR_WITH_AN_ADDED_PARTITION(old -> old.mirroredTo("B").logEnds(2, 30)),
+    EDITED_ADDRESS(old -> old.mirroredTo("B").at("other").withoutOffset(0).withoutOffset(1)),
+    EMPTY_CLUSTER(_ -> new KafkaContent("B")),
+    SNAPSHOT(old -> old.snapshot().logEnds(0, 0).workerCommits(0, 300));
+
+    final UnaryOperator<KafkaContent> change;
+
+    HarmlessChange(UnaryOperator<KafkaContent> change) {
+      this.change = change;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void migrationFailoverAndRestoreStopNoStage(HarmlessChange harmless) {
+    var changed = harmless.change.apply(kafka);
+
+    assertThat(see(changed.polledAt(10)).obstacle()).isEmpty();
+    assertThat(see(changed.polledAt(15)).obstacle()).isEmpty();
+    restartOperator();
+    assertThat(see(changed.polledAt(20)).obstacle()).isEmpty();
+  }
+
+  private void applyAgainWithSuspend() {
+    window = null;
+    see(kafka.polledAt(10));
+  }
+
+  @Test
+  void offsetsThatVanishWithoutAHistoryAreNotRestoredButPrinted() {
+    applyAgainWithSuspend();
+
+    assertThat(see(withoutOffsets().polledAt(100)).restorable()).isEmpty();
+    restartOperator();
+    assertThat(see(kafka.polledAt(LATE)).obstacle().orElseThrow())
+        .contains("expired or were deleted", "in-0 at 400, in-1 at 200");
+    assertThat(see(kafka.toolResets(0, 0).toolResets(1, 0).polledAt(LATE + 5)).obstacle())
+        .isEmpty();
+  }
+
+  @Test
+  void offsetsThatWereWatchedForTheWholeRetentionHaveExpired() {
+    applyAgainWithSuspend();
+
+    assertThat(see(withoutOffsets().polledAt(LATE)).restorable()).hasSize(2);
+  }
+
+  @Test
+  void formerOffsetsInTheStatusDoNotGrowWithThePartitions() throws Exception {
+    IntStream.range(0, 1000).forEach(partition -> kafka.workerCommits(partition, 1_000_000));
+    applyAgainWithSuspend();
+    IntStream.range(0, 1000).forEach(kafka::withoutOffset);
+
+    assertThat(see(kafka.polledAt(100)).obstacle().orElseThrow()).contains("and 968 more");
+    assertThat(JSON.writeValueAsString(window.toPersistedWindow())).hasSizeLessThan(1200);
   }
 
   @Test
