@@ -70,7 +70,7 @@ final class PartitionSeeker {
    */
   private final Set<PartitionState> validating = new HashSet<>();
 
-  private final Map<String, String> firstTopicIds = new HashMap<>();
+  final SeenTopics topics = new SeenTopics();
 
   /**
    * The brokers' response, including the log ends of those {@link #suspects} that they verified.
@@ -122,10 +122,6 @@ final class PartitionSeeker {
     ignoredLeaders.keySet().removeIf(state -> !partitions.all().contains(state));
     return ignoredLeaders.entrySet().stream()
         .anyMatch(entry -> !entry.getValue() || entry.getKey().commits.hasCommittedOffset());
-  }
-
-  void topicSeen(String name, String id) {
-    firstTopicIds.putIfAbsent(name, id);
   }
 
   /**
@@ -278,7 +274,8 @@ final class PartitionSeeker {
   private StartOffsetPolicy.LocalView localView(PartitionState state, OffsetSnapshot snapshot) {
     var topic = state.partition.topic();
     return new StartOffsetPolicy.LocalView(
-        firstTopicIds.get(topic),
+        topics.firstId(topic),
+        topics.wasInOtherCluster(state.partition),
         partitions
             .formerOffset(state.partition)
             .filter(known -> known.topicId().equals(snapshot.topic(topic).id()))

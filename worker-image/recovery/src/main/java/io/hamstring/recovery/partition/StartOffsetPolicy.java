@@ -30,12 +30,14 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
    * What the worker knows about a partition, apart from the brokers' response.
    *
    * @param firstTopicId the first ID that the worker has seen for the topic, or null
+   * @param wasInOtherCluster whether the worker has seen the partition in another Kafka cluster
    * @param formerOffset the committed offset when the worker last released the partition
    * @param lostPosition the out-of-range or divergent offset that the consumer has reported
    * @param hasFetched whether the consumer has fetched from the committed offset
    */
   record LocalView(
       String firstTopicId,
+      boolean wasInOtherCluster,
       Optional<Long> formerOffset,
       Optional<Long> lostPosition,
       boolean hasFetched) {}
@@ -43,7 +45,8 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
   /**
    * Decides the start of a newly assigned partition.
    *
-   * @throws KafkaCallException if there is no committed offset and the reset policy is {@code none}
+   * @throws KafkaCallException if there is no committed offset and the reset policy is {@code
+   *     none}, or the partition may be a copy of one that the group has read in another cluster
    */
   StartDecision decide(Partition partition, OffsetSnapshot snapshot, LocalView local) {
     var committed = snapshot.committed().get(partition);
@@ -58,7 +61,17 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
             : OffsetMetadata.parse(committed.metadata())
                 .isOfAnotherTopic(snapshot.clusterId(), topic.id());
     if (isRecreated) {
-      var start = Position.at(snapshot.ranges().get(partition).start());
+      var range = snapshot.ranges().get(partition);
+      if (local.wasInOtherCluster() && range.end() > range.start()) {
+        throw new KafkaCallException(
+            FailureKind.MISCONFIGURED,
+            "the address now leads to another Kafka cluster, in which "
+                + partition
+                + " has records but no committed offset, so they may have been processed already;"
+                + " fix the address, or set the group's offsets there",
+            null);
+      }
+      var start = Position.at(range.start());
       return new Reset(
           new PositionChange(Kind.TOPIC_RECREATED, -1, start),
           OffsetMetadata.NONE.withTopic(snapshot.clusterId(), topic.id(), topic.partitions()));

@@ -72,8 +72,6 @@ public final class StartOffsetResolver {
   private final ConsumerHolder consumerHolder;
   private final PartitionSeeker seeker;
 
-  private final Map<String, String> latestTopicIds = new HashMap<>();
-
   /** Number of the latest request. Answers to earlier ones are ignored. */
   private long requestNumber;
 
@@ -391,9 +389,7 @@ public final class StartOffsetResolver {
         .topics()
         .forEach(
             (name, topic) -> {
-              seeker.topicSeen(name, topic.id());
-              var before = latestTopicIds.put(name, topic.id());
-              if (before != null && !before.equals(topic.id())) {
+              if (seeker.topics.update(name, topic, snapshot.clusterId())) {
                 recreated.add(name);
               }
             });
@@ -402,7 +398,7 @@ public final class StartOffsetResolver {
           FailureKind.TOPIC_RECREATED,
           "somebody deleted and recreated the topic "
               + String.join(", ", recreated)
-              + "; the worker reads it from its beginning",
+              + ", or replaced the cluster",
           null);
     }
   }

@@ -16,8 +16,7 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>The committed checksum is that of an empty store.
- *   <li>The offset was set to 0.
- *   <li>The input topic was recreated, unless its state is to be kept.
+ *   <li>The offset was set to 0 in the topic that the state comes from.
  *   <li>The changelog is empty, and the offset metadata refers to no state.
  *   <li>A look-back refills the store.
  *   <li>A rewind or a user's decision discards the state.

@@ -127,6 +127,39 @@ class LostOffsetsTest {
   }
 
   @Test
+  void aRunningWorkerReadsAnotherClusterOnlyOnceItHasOffsets() {
+    var scenario = Scenario.of(CopyProcessor.everything(), "a", "b");
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+
+    scenario.kafka.replaceCluster(Scenario.IN);
+    scenario.kafka.removeStaticMember(worker.incarnation.instanceId());
+    scenario.write(0, "a", "b", "c");
+    scenario.runFor(Duration.ofMinutes(5));
+    assertThat(scenario.outputs()).containsExactly("a", "b");
+    assertThat(worker.processingLoop.report().toString()).contains("another Kafka cluster");
+
+    scenario.kafka.setOffset(Scenario.partition(0), 2);
+    scenario.runUntilNoLag();
+    assertThat(scenario.outputs()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void aRunningWorkerContinuesInAnEmptyCluster() {
+    var scenario = Scenario.of(CopyProcessor.everything(), "a", "b");
+    var worker = scenario.start("pod");
+    scenario.runUntilNoLag();
+
+    scenario.kafka.replaceCluster(Scenario.IN);
+    scenario.kafka.removeStaticMember(worker.incarnation.instanceId());
+    scenario.runFor(Duration.ofMinutes(2));
+    scenario.write(0, "c");
+    scenario.runUntilNoLag();
+
+    assertThat(scenario.outputs()).containsExactly("a", "b", "c");
+  }
+
+  @Test
   void anOffsetThatWasCopiedFromAnotherClusterIsTrusted() {
     var scenario = Scenario.of(CopyProcessor.everything(), "a", "b", "c", "d");
     var position = Position.at(2);

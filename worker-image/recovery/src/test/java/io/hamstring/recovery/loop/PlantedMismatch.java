@@ -7,6 +7,7 @@ import io.hamstring.contract.offsets.ReplayMetadata;
 import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.CommittedOffset;
+import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.simulation.ChangelogWriter;
 import io.hamstring.recovery.simulation.SimulatedKafka;
 import io.hamstring.stage.Partition;
@@ -63,7 +64,7 @@ record PlantedMismatch(SimulatedKafka kafka, Partition partition, long offset, i
 
   /** Commits a decision, as the operator does. No worker may be running. */
   void decide(StateDecision decision) {
-    var committed = kafka.offset(partition).orElseThrow();
+    var committed = kafka.offset(partition).orElse(new CommittedOffset(Position.at(offset), ""));
     var metadata =
         ReplayMetadata.decided(committed.metadata(), "d" + kafka.now(), decision, offset);
     kafka.setOffset(partition, new CommittedOffset(committed.position(), metadata));

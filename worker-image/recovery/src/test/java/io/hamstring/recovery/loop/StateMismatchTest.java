@@ -227,12 +227,45 @@ class StateMismatchTest extends StateScenario {
     assertThat(process()).containsExactly("a=1", "b=1", "a=2");
   }
 
+  @ParameterizedTest
+  @CsvSource({"KEEP, false, a=3", "DISCARD, false, a=1", "KEEP, true, a=3"})
+  void recreatedInputWaitsForADecision(StateDecision decision, boolean toolSetsZero, String first) {
+    var before = List.copyOf(changelog());
+    scenario.kafka.recreateTopic(Scenario.IN);
+    if (toolSetsZero) {
+      scenario.kafka.setOffset(FIRST, 0);
+    }
+    scenario.write(0, "a");
+    restart();
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH))
+        .contains("input topic was recreated", "keepState", "discardState");
+    assertThat(changelog()).isEqualTo(before);
+
+    decide(decision);
+
+    assertThat(process()).containsExactly(first);
+    restart();
+    assertThat(process("c")).containsExactly("c=1");
+  }
+
   @Test
-  void recreatedInputNeedsNoDecision() {
+  void recreatedInputNeedsNoDecisionIfTheStoreIsEmpty() {
+    recreateChangelog();
     scenario.kafka.recreateTopic(Scenario.IN);
     restart();
 
     assertThat(process("a")).containsExactly("a=1");
+  }
+
+  @Test
+  void stateDoesNotEndWithAnOffsetThatAMirrorHasTranslatedToZero() {
+    var mirrored = metadata().replace(SimulatedKafka.CLUSTER, "former");
+    scenario.kafka.recreateTopic(Scenario.IN);
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(Position.at(0), mirrored));
+
+    decide(StateDecision.KEEP);
+
+    assertThat(process("a")).containsExactly("a=3");
   }
 
   @Test

@@ -174,8 +174,22 @@ class StateRestoreTest extends StateScenario {
   }
 
   @Test
-  void recreatedInputStartsEmpty() {
+  void runningWorkerLeavesTheChangelogOfARecreatedInputAlone() {
     start(0);
+    process("a", "a");
+    var before = List.copyOf(scenario.kafka.changelog(new Partition(CHANGELOG, 0)));
+    scenario.kafka.recreateTopic(Scenario.IN);
+    scenario.write(0, "a");
+    scenario.runFor(Duration.ofMinutes(2));
+
+    assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH)).contains("input topic was recreated");
+    assertThat(scenario.kafka.changelog(new Partition(CHANGELOG, 0))).isEqualTo(before);
+    assertThat(scenario.outputs()).hasSize(2);
+  }
+
+  @Test
+  void recreatedInputStartsEmptyWithALookBack() {
+    start(2);
     process("a", "a");
     scenario.kafka.recreateTopic(Scenario.IN);
     scenario.runFor(Duration.ofMinutes(2));

@@ -16,6 +16,7 @@ import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateSnapshot;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -39,6 +40,7 @@ final class StoreWorkload implements Workload {
     RESTORE_UNDER_A_QUOTA,
     RESTORE_DROPS_EXPIRED_ENTRIES,
     STATE_OF_A_RECREATED_INPUT_KEPT,
+    RECREATED_INPUT_WAITS,
     STATE_KEPT,
     STATE_DISCARDED,
     COPIED_STATE_REWOUND
@@ -81,6 +83,12 @@ final class StoreWorkload implements Workload {
   /** Whether the input was recreated before the start, and its state is to be kept. */
   private final boolean inheritsState;
 
+  /** Whether a person decides to keep that state, instead of the worker's settings. */
+  private final boolean asksForDecision;
+
+  /** The partitions of the recreated input that nobody has decided about yet. */
+  private final List<PlantedMismatch> inherited = new ArrayList<>();
+
   private int steps;
   private final SimulatedCopies copies = new SimulatedCopies();
   private final Set<Key> wereTooLate = new HashSet<>();
@@ -94,12 +102,14 @@ final class StoreWorkload implements Workload {
 
   StoreWorkload(Random random) {
     this.lookBack = random.nextInt(4) == 0 ? 2 : 0;
-    this.inheritsState = random.nextInt(4) == 0;
+    int kind = random.nextInt(8);
+    this.inheritsState = kind < 2;
+    this.asksForDecision = kind == 0 && lookBack == 0;
   }
 
   @Override
   public StateDecision onStateMismatch() {
-    return inheritsState ? StateDecision.KEEP : null;
+    return inheritsState && !asksForDecision ? StateDecision.KEEP : null;
   }
 
   @Override
@@ -149,6 +159,13 @@ final class StoreWorkload implements Workload {
       writeStateOfEarlierInput(kafka);
     }
     steps++;
+    if (!inherited.isEmpty()) {
+      if (steps % 100 == 0 && inherited.stream().allMatch(one -> isReported(simulation, one))) {
+        simulation.paths.count(Path.RECREATED_INPUT_WAITS);
+        keepInheritedState(simulation);
+      }
+      return;
+    }
 
     if (kafka.random().nextInt(500) == 0) {
       kafka.changelogRecordsPerTurn(kafka.random().nextBoolean() ? 25 : Integer.MAX_VALUE);
@@ -163,8 +180,7 @@ final class StoreWorkload implements Workload {
   private void disturb(StageSimulation simulation, Partition partition) {
     var kafka = simulation.kafka;
     if (mismatch != null) {
-      if (kafka.random().nextInt(200) == 0
-          && simulation.stage.workers().stream().anyMatch(mismatch::isReportedBy)) {
+      if (kafka.random().nextInt(200) == 0 && isReported(simulation, mismatch)) {
         decide(simulation);
       }
     } else if (kafka.random().nextInt(1_000) == 0) {
@@ -218,7 +234,7 @@ final class StoreWorkload implements Workload {
    * Its expired entries need more than a small memory. Only some partitions get the tag, because
    * earlier releases write none.
    */
-  private static void writeStateOfEarlierInput(SimulatedKafka kafka) {
+  private void writeStateOfEarlierInput(SimulatedKafka kafka) {
     var store = StateSnapshot.EMPTY.open();
     store.putText(INHERITED, "1");
     for (int time = 0; time < 50; time++) {
@@ -235,7 +251,19 @@ final class StoreWorkload implements Workload {
           .snapshot()
           .changesSince(
               StateSnapshot.EMPTY, change -> writer.write(change.key(), change.value(), headers));
+      if (asksForDecision) {
+        inherited.add(PlantedMismatch.found(kafka, new Partition(SimulatedKafka.TOPIC, number)));
+      }
     }
+  }
+
+  private static boolean isReported(StageSimulation simulation, PlantedMismatch planted) {
+    return simulation.stage.workers().stream().anyMatch(planted::isReportedBy);
+  }
+
+  private void keepInheritedState(StageSimulation simulation) {
+    simulation.stage.restartAround(() -> inherited.forEach(one -> one.decide(StateDecision.KEEP)));
+    inherited.clear();
   }
 
   private boolean needsDecisionIfDamaged(SimulatedKafka kafka, Partition partition) {
@@ -269,10 +297,14 @@ final class StoreWorkload implements Workload {
     if (mismatch != null) {
       decide(simulation);
     }
+    if (!inherited.isEmpty()) {
+      keepInheritedState(simulation);
+    }
   }
 
   @Override
   public void check(StageSimulation simulation) {
+    inherited.forEach(PlantedMismatch::requireUntouched);
     if (mismatch != null) {
       mismatch.requireUntouched();
     }
@@ -351,7 +383,7 @@ final class StoreWorkload implements Workload {
   }
 
   private boolean isDamaged(Partition partition) {
-    return (mismatch != null && mismatch.partition().equals(partition))
+    return !inherited.isEmpty() || (mismatch != null && mismatch.partition().equals(partition))
         || (truncation != null && partition.number() == DISPOSABLE);
   }
 

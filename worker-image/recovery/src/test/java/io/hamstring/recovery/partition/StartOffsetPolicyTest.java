@@ -55,7 +55,8 @@ class StartOffsetPolicyTest {
     var snapshot =
         snapshot(Map.of(PARTITION, new CommittedOffset(new Position(offset, epoch), metadata)));
     var local =
-        new StartOffsetPolicy.LocalView("t", Optional.empty(), Optional.ofNullable(lost), false);
+        new StartOffsetPolicy.LocalView(
+            "t", false, Optional.empty(), Optional.ofNullable(lost), false);
 
     var decision =
         new StartOffsetPolicy(OffsetReset.NONE, hasLookBack).decide(PARTITION, snapshot, local);
@@ -88,7 +89,7 @@ class StartOffsetPolicyTest {
         snapshot(Map.of(new Partition("in", 0), new CommittedOffset(Position.at(1), sibling)));
     var local =
         new StartOffsetPolicy.LocalView(
-            firstId, Optional.ofNullable(former), Optional.empty(), false);
+            firstId, false, Optional.ofNullable(former), Optional.empty(), false);
 
     var decision = new StartOffsetPolicy(reset, false).decide(PARTITION, snapshot, local);
 

@@ -288,7 +288,7 @@ final class SimulatedConsumer implements ConsumerClient {
     var offsets = kafka.staleCoordinator.respondToAdmin();
     var current =
         new OffsetSnapshot(
-            SimulatedKafka.CLUSTER,
+            kafka.clusterId(),
             kafka.describesTopics ? topics : Map.of(),
             offsets.committed(),
             offsets.unstable(),

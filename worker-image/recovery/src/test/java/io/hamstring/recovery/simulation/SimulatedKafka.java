@@ -29,6 +29,8 @@ public final class SimulatedKafka {
 
   public static final String CLUSTER = "simulated-cluster";
 
+  private String clusterId = CLUSTER;
+
   boolean describesTopics = true;
 
   /** The input topic of {@link #checked}. */
@@ -300,6 +302,16 @@ public final class SimulatedKafka {
     int partitions = topics.partitions(Set.of(topic)).size();
     topics.create(topic, partitions, Integer.MAX_VALUE);
     transactions.committed().keySet().removeIf(partition -> partition.topic().equals(topic));
+  }
+
+  /** Puts another cluster at the same address, with an empty topic and no offsets for it. */
+  public void replaceCluster(String topic) {
+    clusterId = "other-" + clusterId;
+    recreateTopic(topic);
+  }
+
+  String clusterId() {
+    return clusterId;
   }
 
   public void writeBytes(Partition partition, byte[] value) {
