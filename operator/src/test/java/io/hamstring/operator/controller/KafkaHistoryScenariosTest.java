@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A suspended pipeline whose real broker goes back, is replaced, or is left. No worker runs. */
 @Tag("nightly")
@@ -98,6 +102,64 @@ class KafkaHistoryScenariosTest {
   }
 
   @Test
+  void clusterWithTheInputButNoOffsetsStartsNoWorkerUntilARequestSetsThem() throws Exception {
+    createTopic(other, INPUT.topic());
+    process(other, 40, 40);
+    try (var admin = adminOf(other)) {
+      admin.deleteConsumerGroups(List.of(GROUP)).all().get();
+    }
+    other.stop();
+    broker.kill();
+    applyAt(broker, "suspend: false");
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.full("p", "Ready").message).contains("until the operator has read"));
+    restartWithDataOf(other.dataFolder());
+
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.condition("p", "DataLoss")).isEqualTo("True ClusterReplaced"));
+    assertThat(api.full("p", "Ready").message).contains("another Kafka cluster", "fromTime");
+    assertThat(replicas()).isZero();
+
+    var request = "replays: [{stage: count, id: r, action: fromTime, time: '%s'}]";
+    applyAt(broker, request.formatted(Instant.now().truncatedTo(ChronoUnit.MILLIS)));
+    EVENTUALLY.until(() -> replicas() == 1);
+    assertThat(committed()).isEqualTo(40);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "action: fromBeginning | 0",
+        "action: fromOffsets, offsets: [{topic: in, partition: 0, offset: 40}] | 40"
+      })
+  void deletedGroupWithoutAHistoryWaitsForARequest(String request, long offset) throws Exception {
+    try (var admin = adminOf(broker)) {
+      admin.deleteConsumerGroups(List.of(GROUP)).all().get();
+    }
+    applyAt(broker, "suspend: false");
+
+    EVENTUALLY.untilAsserted(
+        () -> assertThat(api.full("p", "Ready").message).contains("offsets are in-0 at 40"));
+    assertThat(replicas()).isZero();
+
+    applyAt(broker, "replays: [{stage: count, id: r, %s}]".formatted(request));
+    EVENTUALLY.until(() -> replicas() == 1);
+    assertThat(committed()).isEqualTo(offset);
+  }
+
+  private int replicas() {
+    return api.deployment("p-count").getSpec().getReplicas();
+  }
+
+  private long committed() throws Exception {
+    try (var admin = adminOf(broker)) {
+      var offsets = admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get();
+      return offsets.get(INPUT).offset();
+    }
+  }
+
+  @Test
   void moveNeedsTheChangelogAlsoAfterARestartAndIsAnnouncedOnce() throws Exception {
     createTopic(other, INPUT.topic());
     process(other, 30, 30);
@@ -130,14 +192,18 @@ class KafkaHistoryScenariosTest {
   }
 
   private void applyAt(BrokerProcess kafka) {
+    applyAt(kafka, "suspend: true");
+  }
+
+  private void applyAt(BrokerProcess kafka, String fields) {
     api.apply(
         "p",
         """
-        suspend: true
+        %s
         kafka: {bootstrapServers: '%s', topics: {partitions: 1, replicationFactor: 1}}
         stages: [{name: count, type: custom, processor: {className: a.B}, inputs: {topics: [in]}}]
         """
-            .formatted(kafka.bootstrapServers()));
+            .formatted(fields, kafka.bootstrapServers()));
   }
 
   private void awaitRemembered(long offset) {

@@ -6,24 +6,30 @@ import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the stages of one pipeline from starting without their offsets. If the offsets can have
- * expired, a poll must find them after the start was requested. Thread-safe.
+ * expired, or the stage was suspended, as for a change of cluster, a poll must find them after the
+ * start was requested. Thread-safe.
  */
 final class OffsetGate {
 
   private final TelemetryStore telemetry;
   private final Map<StageKey, Instant> requestedAt = new ConcurrentHashMap<>();
+  private final Set<StageKey> suspended = ConcurrentHashMap.newKeySet();
 
   OffsetGate(TelemetryStore telemetry) {
     this.telemetry = telemetry;
   }
 
   /** Called for a stage that requests no workers. */
-  void onStopped(StageKey stage) {
+  void onStopped(StageKey stage, boolean isSuspended) {
     requestedAt.remove(stage);
+    if (isSuspended) {
+      suspended.add(stage);
+    }
   }
 
   /**
@@ -33,15 +39,19 @@ final class OffsetGate {
    */
   Optional<String> waitOf(StageKey stage, boolean skipsCheck, Instant now) {
     var history = telemetry.historyOf(stage);
+    if (skipsCheck) {
+      suspended.remove(stage);
+    }
     if (history.obstacle().isPresent() || skipsCheck) {
       return history.obstacle();
     }
     var since = requestedAt.computeIfAbsent(stage, first -> now);
     var isInDoubt =
-        history.isUnchecked() && telemetry.of(stage).isEmpty() || history.mayExpireSoon(now);
+        history.isUnchecked() && telemetry.of(stage).isEmpty() || history.mayExpireSoon(now)
+ || suspended.contains(stage) && history.hadOffsets();
     return isInDoubt && (history.checkedAt() == null || !history.checkedAt().isAfter(since))
         ? Optional.of(
-            ("its offsets may have expired, so no worker starts until the operator has read them;"
+            ("its offsets may be missing, so no worker starts until the operator has read them;"
                     + " if this lasts, check its access to Kafka. The annotation %s with the"
                     + " stage's group skips the check, but can repeat or skip records")
                 .formatted(PipelineAnnotations.NEW_GROUP))

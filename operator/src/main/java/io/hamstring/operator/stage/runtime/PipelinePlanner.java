@@ -184,7 +184,7 @@ public final class PipelinePlanner {
       StageInputs inputs, LiveStage live, StagePlan plan, Instant now) {
     var key = PipelineKey.of(inputs.pipeline()).stage(inputs.stage().name());
     if (plan.replicas().count() == 0) {
-      offsets.onStopped(key);
+      offsets.onStopped(key, inputs.pipeline().isSuspended(inputs.stage()));
       return Optional.empty();
     }
     var isConfirmed = inputs.annotations().confirmsGroup(inputs.stage().group());
