@@ -6,7 +6,6 @@ import io.hamstring.operator.autoscaler.ScalingPlanner;
 import io.hamstring.operator.autoscaler.runtime.PipelineScaler;
 import io.hamstring.operator.continuity.runtime.FactReader;
 import io.hamstring.operator.replay.PipelineReplays;
-import io.hamstring.operator.replay.ReplayStatuses;
 import io.hamstring.operator.resources.ManagedPipelines;
 import io.hamstring.operator.resources.ObjectCache;
 import io.hamstring.operator.resources.ReportTokens;
@@ -55,7 +54,7 @@ record SupervisorFactory(
     var config = new TelemetryConfig(settings.pollInterval(), settings.timeScale());
     var evaluator = new StateEvaluator(telemetry, config);
     evaluator.restoreWindows(resource);
-    var replays = new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
+    var replays = PipelineReplays.of(resource, clock.instant());
     var facts = new FactReader(kafkaReads, () -> services.requestReconcile(key), clock);
     var parts =
         new PipelineParts(

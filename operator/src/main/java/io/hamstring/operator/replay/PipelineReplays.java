@@ -1,5 +1,6 @@
 package io.hamstring.operator.replay;
 
+import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.desired.ReplayDemand;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
@@ -7,11 +8,14 @@ import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.telemetry.GroupHistory;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The replays of one pipeline. Each phase of a replay is stored in the status before the operator
@@ -19,7 +23,7 @@ import java.util.function.Function;
  * call the other methods.
  *
  * <p>A request's ID is committed with the offsets. As a result, each step can be repeated after a
- * crash, and a request does not run again if the status is lost.
+ * crash. Kafka's tools erase that ID, so a request that comes with a new resource never runs.
  */
 public final class PipelineReplays {
 
@@ -44,6 +48,9 @@ public final class PipelineReplays {
    */
   private final Map<String, ReplayRequest> dryRuns = new ConcurrentHashMap<>();
 
+  /** The requests that came with the resource, until Kafka has shown whether they ran before. */
+  private final Set<Replay> unverified = ConcurrentHashMap.newKeySet();
+
   private volatile List<Replay> latest;
   private volatile List<Replay> stored;
 
@@ -51,6 +58,24 @@ public final class PipelineReplays {
   public PipelineReplays(List<Replay> stored) {
     this.latest = stored;
     this.stored = stored;
+  }
+
+  /** The replays of a resource that this operator process sees for the first time. */
+  public static PipelineReplays of(HamstringPipeline resource, Instant now) {
+    if (resource.getStatus() != null) {
+      return new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
+    }
+    var notRun =
+        Optional.ofNullable(resource.getSpec()).map(spec -> spec.replays).stream()
+            .flatMap(List::stream)
+            .filter(spec -> spec != null && spec.stage != null && spec.id != null)
+            .filter(spec -> spec.action != null && !Boolean.TRUE.equals(spec.dryRun))
+            .map(spec -> Replay.notRun(spec, now))
+            .distinct()
+            .toList();
+    var replays = new PipelineReplays(notRun);
+    replays.unverified.addAll(notRun);
+    return replays;
   }
 
   /** The replays to write to the status. */
@@ -108,7 +133,12 @@ public final class PipelineReplays {
     return replays.stream().anyMatch(replay -> !replay.phase().isFinal())
         || pipeline.replays().stream()
             .anyMatch(request -> replays.stream().noneMatch(replay -> replay.isOf(request)))
+        || pipeline.replays().stream().anyMatch(request -> unverifiedOf(request).isPresent())
         || !comparedWithSpec(replays, pipeline, Instant.EPOCH).equals(replays);
+  }
+
+  private Optional<Replay> unverifiedOf(ReplayRequest request) {
+    return unverified.stream().filter(replay -> replay.isOf(request)).findFirst();
   }
 
   private static List<Replay> comparedWithSpec(
@@ -169,6 +199,28 @@ public final class PipelineReplays {
         pipeline.replays().stream()
             .filter(candidate -> candidate.stage().equals(stage.name()))
             .findFirst();
+    Supplier<ReplayStep> step =
+        () ->
+            new ReplayStep(
+                pipeline,
+                stage,
+                environment.workersOf(pipeline, stage),
+                unfinishedRollout,
+                () -> environment.groupOf(pipeline, stage),
+                environment.historyOf(pipeline, stage),
+                List.copyOf(replays),
+                environment.now());
+    request
+        .flatMap(this::unverifiedOf)
+        .ifPresent(
+            notRun ->
+                step.get()
+                    .verify(notRun)
+                    .ifPresent(
+                        verified -> {
+                          unverified.remove(notRun);
+                          Collections.replaceAll(replays, notRun, verified);
+                        }));
     var current = unfinishedOf(stage.name(), replays);
     if (current.isEmpty()) {
       current =
@@ -192,17 +244,7 @@ public final class PipelineReplays {
         && own.orElseThrow().equals(dryRuns.get(stage.name()))) {
       return;
     }
-    var step =
-        new ReplayStep(
-            pipeline,
-            stage,
-            environment.workersOf(pipeline, stage),
-            unfinishedRollout,
-            () -> environment.groupOf(pipeline, stage),
-            environment.historyOf(pipeline, stage),
-            List.copyOf(replays),
-            environment.now());
-    replays.set(replays.indexOf(replay), step.after(replay, own.orElse(null)));
+    replays.set(replays.indexOf(replay), step.get().after(replay, own.orElse(null)));
     own.ifPresent(requested -> dryRuns.put(stage.name(), requested));
   }
 

@@ -1,5 +1,6 @@
 package io.hamstring.operator.replay;
 
+import io.hamstring.api.v1alpha1.ReplaySpec;
 import io.hamstring.contract.records.DeadLetterRange;
 import io.hamstring.operator.desired.ReplayDemand;
 import io.hamstring.operator.spec.ReplayRequest;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * before the operator acts on it.
  *
  * @param fingerprint a hash of the request's content; empty if an earlier release has stored the
- *     replay
+ *     replay, or the request came with the resource
  * @param since when the phase began
  * @param isIdReused whether the replay completed, and is marked as failed only because the spec now
  *     uses its ID for a different request
@@ -103,6 +104,18 @@ public record Replay(
         "",
         false,
         new Extent(0, List.of(), List.of()));
+  }
+
+  /** The result of a request that came with the resource, and may have run for an earlier one. */
+  static Replay notRun(ReplaySpec spec, Instant now) {
+    var action = ReplayRequest.Action.valueOf(spec.action.name());
+    return of(new ReplayRequest(spec.stage, spec.id, action, null, List.of(), false), now)
+        .withFingerprint("")
+        .in(
+            Phase.FAILED,
+            "nothing was done, because the resource was created with this request, which may have"
+                + " run before; remove it, or give it a new id to run it now",
+            now);
   }
 
   /** Whether {@code request} has the same stage and ID as this replay. */

@@ -106,15 +106,9 @@ record ReplayStep(
     try (var group = groups.get()) {
       var committed = group.committed();
       var planner = new OffsetPlanner(stage, group, committed, groupHistory);
-      var fingerprint = RequestHistory.in(committed.values()).fingerprintOf(request.id());
-      if (fingerprint.isPresent()) {
-        return replay
-            .withFingerprint(fingerprint.get())
-            .in(
-                Replay.Phase.COMPLETED,
-                "the offsets in Kafka show that the request has run before"
-                    + remainingDeadLetters(replay, planner),
-                now);
+      var earlierRun = asRunBefore(replay, planner);
+      if (earlierRun.isPresent()) {
+        return earlierRun.get();
       }
       if (request.action().isAboutState() && workers.reports().isEmpty()) {
         throw ReplayException.temporary("no worker has reported which partitions are blocked");
@@ -135,6 +129,33 @@ record ReplayStep(
       ReplayRetention.requireRoomFor(planned, history);
       return planned.in(Replay.Phase.STOPPING, "the stage's workers stop", now);
     }
+  }
+
+  /**
+   * Marks a request that came with the resource as completed if Kafka shows that it has run before.
+   * Empty if Kafka must be asked again.
+   */
+  Optional<Replay> verify(Replay notRun) {
+    try (var group = groups.get()) {
+      var planner = new OffsetPlanner(stage, group, group.committed(), groupHistory);
+      return asRunBefore(notRun, planner).or(() -> Optional.of(notRun));
+    } catch (ReplayException failed) {
+      return failed.isTemporary() ? Optional.empty() : Optional.of(notRun);
+    }
+  }
+
+  private Optional<Replay> asRunBefore(Replay replay, OffsetPlanner planner) {
+    return RequestHistory.in(planner.committed().values())
+        .fingerprintOf(replay.id())
+        .map(
+            fingerprint ->
+                replay
+                    .withFingerprint(fingerprint)
+                    .in(
+                        Replay.Phase.COMPLETED,
+                        "the offsets in Kafka show that the request has run before"
+                            + remainingDeadLetters(replay, planner),
+                        now));
   }
 
   /**

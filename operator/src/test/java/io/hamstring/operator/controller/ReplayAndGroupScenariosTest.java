@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -110,12 +111,36 @@ class ReplayAndGroupScenariosTest {
   }
 
   @Test
+  void requestThatComesWithTheResourceRunsOnlyWithANewId() throws Exception {
+    var request = "suspend: true\nreplays: [{stage: first, id: %s, action: fromBeginning}]";
+    var offsets =
+        (Callable<Long>)
+            () ->
+                admin
+                    .listConsumerGroupOffsets(group)
+                    .partitionsToOffsetAndMetadata()
+                    .get()
+                    .get(input)
+                    .offset();
+
+    apply("", request.formatted("old"));
+    EVENTUALLY.untilAsserted(() -> assertThat(replay().phase).isIn("Failed", "Completed"));
+    assertThat(offsets.call()).isEqualTo(5);
+    assertThat(replay().message).contains("give it a new id");
+
+    apply("", request.formatted("new"));
+    EVENTUALLY.until(() -> offsets.call() == 0);
+  }
+
+  @Test
   void replayLeavesTheWorkerOfAnotherClusterAlone() throws Exception {
     var instance = "hamstring_security_" + name + "-first-5d8f7-x2x4z_1";
     try (var foreign = consumer(Map.of("group.instance.id", instance, "client.id", instance))) {
       foreign.subscribe(List.of(input.topic()));
       await().atMost(PATIENCE).until(() -> !foreign.poll(Duration.ofMillis(100)).isEmpty());
 
+      apply("", "suspend: true");
+      EVENTUALLY.untilAsserted(() -> assertThat(runningGroup()).isEqualTo(group));
       apply("", "suspend: true\nreplays: [{stage: first, id: r, action: fromBeginning}]");
 
       EVENTUALLY.untilAsserted(() -> assertThat(replay().phase).isEqualTo("Failed"));

@@ -2,6 +2,11 @@ package io.hamstring.operator.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestIdentityTest extends ReplayScenario {
 
   private static final String MARCH = "id: r, action: fromTime, time: '1970-01-01T00:00:30Z'";
+
+  private boolean isOpenAtFirst;
 
   @Test
   void recreatedResourceSaysHowManyDeadLettersRemain() {
@@ -33,9 +40,70 @@ class RequestIdentityTest extends ReplayScenario {
   }
 
   private String messageAfterRecreation() {
-    replays = new PipelineReplays(List.of());
-    run("id: r, action: deadLetters");
+    recreateWith("id: r, action: deadLetters", null);
     return last().message();
+  }
+
+  /** A new operator process sees a resource with this request and status. */
+  private void recreateWith(String fields, HamstringPipelineStatus stored) {
+    var resource = new HamstringPipeline();
+    var written = TestSpecs.tree(spec.formatted("{stage: a, " + fields + "}"));
+    resource.setSpec(
+        new KubernetesSerialization().convertValue(written, HamstringPipelineSpec.class));
+    resource.setStatus(stored);
+    replays = PipelineReplays.of(resource, now);
+    request(fields);
+    isOpenAtFirst = replays.hasOpenRequest(pipeline, "a");
+    run(fields);
+  }
+
+  @Test
+  void requestThatComesWithTheResourceRunsOnlyWithANewId() {
+    run(MARCH);
+    var ofTool = new StageGroup.Offset(70, "");
+    group.offsets.replaceAll((partition, offset) -> ofTool);
+    wasStopped = false;
+
+    recreateWith(MARCH, null);
+    assertThat(isOpenAtFirst).isFalse();
+    recreateWith(MARCH, status);
+
+    assertThat(last().phase()).isEqualTo(Replay.Phase.FAILED);
+    assertThat(last().message()).contains("created with this request", "give it a new id");
+    assertThat(replays.hasWork(pipeline)).isFalse();
+    assertThat(wasStopped).isFalse();
+    assertThat(group.offsets.values()).containsOnly(ofTool);
+
+    run(MARCH.replace("id: r", "id: next"));
+    assertThat(group.offsets.values()).extracting(StageGroup.Offset::offset).containsOnly(30L);
+  }
+
+  @Test
+  void requestThatKafkaRemembersIsCompletedInANewResource() {
+    run(MARCH);
+
+    recreateWith(MARCH, null);
+
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
+    assertThat(group.commits).isOne();
+  }
+
+  @Test
+  void requestThatIsAddedWhileNoOperatorRunsIsCarriedOut() {
+    recreateWith(MARCH, new HamstringPipelineStatus());
+
+    assertThat(isOpenAtFirst).isTrue();
+    assertThat(group.commits).isOne();
+  }
+
+  @Test
+  void dryRunThatComesWithTheResourceCanBeConfirmed() {
+    recreateWith(MARCH + ", dryRun: true", null);
+    assertThat(last().phase()).isEqualTo(Replay.Phase.DRY_RUN);
+
+    run(MARCH);
+
+    assertThat(group.commits).isOne();
   }
 
   @Test

@@ -139,7 +139,14 @@ final class PipelineRun implements AutoCloseable {
         .bySource()
         .forEach((source, values) -> cluster.create(file.namespace(), source, values));
     try {
-      cluster.create(file.namespace(), file.object().toString());
+      // The operator runs no replay request that comes with a new resource.
+      var first = file.object().deepCopy();
+      var requests = first.withObject("/spec").remove("replays");
+      cluster.create(file.namespace(), first.toString());
+      if (requests != null && !requests.isEmpty()) {
+        pipelineMonitor.awaitStatus();
+        cluster.create(file.namespace(), file.object().toString());
+      }
     } catch (KubernetesClientException e) {
       if (ApiErrors.isTransient(e)) {
         throw e;

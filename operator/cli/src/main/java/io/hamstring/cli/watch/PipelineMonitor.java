@@ -1,6 +1,7 @@
 package io.hamstring.cli.watch;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
@@ -10,6 +11,7 @@ import io.hamstring.operator.spec.ReservedPodNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -71,9 +73,17 @@ public record PipelineMonitor(
     return status().map(s -> s.summary).map(s -> s.workers).orElse("0");
   }
 
+  /** Waits up to two minutes until the operator has seen the pipeline. */
+  public void awaitStatus() {
+    resource()
+        .waitUntilCondition(seen -> seen != null && seen.getStatus() != null, 2, TimeUnit.MINUTES);
+  }
+
   private Optional<HamstringPipelineStatus> status() {
-    var resource =
-        client.resources(HamstringPipeline.class).inNamespace(namespace).withName(pipeline);
-    return Optional.ofNullable(ApiRetries.call(resource::get)).map(HamstringPipeline::getStatus);
+    return Optional.ofNullable(ApiRetries.call(resource()::get)).map(HamstringPipeline::getStatus);
+  }
+
+  private Resource<HamstringPipeline> resource() {
+    return client.resources(HamstringPipeline.class).inNamespace(namespace).withName(pipeline);
   }
 }

@@ -47,8 +47,9 @@ final class OffsetGate {
     }
     var since = requestedAt.computeIfAbsent(stage, first -> now);
     var isInDoubt =
-        history.isUnchecked() && telemetry.of(stage).isEmpty() || history.mayExpireSoon(now)
- || suspended.contains(stage) && history.hadOffsets();
+        history.isUnchecked() && telemetry.of(stage).isEmpty()
+            || history.mayExpireSoon(now)
+            || suspended.contains(stage) && history.hadOffsets();
     return isInDoubt && (history.checkedAt() == null || !history.checkedAt().isAfter(since))
         ? Optional.of(
             ("its offsets may be missing, so no worker starts until the operator has read them;"

@@ -383,7 +383,8 @@ final class StoreWorkload implements Workload {
   }
 
   private boolean isDamaged(Partition partition) {
-    return !inherited.isEmpty() || (mismatch != null && mismatch.partition().equals(partition))
+    return !inherited.isEmpty()
+        || (mismatch != null && mismatch.partition().equals(partition))
         || (truncation != null && partition.number() == DISPOSABLE);
   }
 
