@@ -13,17 +13,25 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.AutoComplete;
 
 class ClassArchivesTest {
 
   @TempDir private Path cache;
   @TempDir private Path run;
   private ClassArchives archives;
+
+  /** A program with a class that the JDK's own archive does not contain. */
+  static final class Program {
+    public static void main(String[] arguments) {
+      System.exit(0);
+    }
+  }
 
   @BeforeEach
   void create() {
@@ -33,9 +41,8 @@ class ClassArchivesTest {
   @Test
   @Tag("slow")
   void anArchiveIsBuiltAfterTheJvmHasExitedAndTheNextJvmUsesIt() throws Exception {
-    var jar =
-        Path.of(AutoComplete.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    assertThat(classLoadingLog(jar)).contains("picocli.AutoComplete source: file:");
+    var jar = programJar();
+    assertThat(classLoadingLog(jar)).contains("$Program source: file:");
     try (var lists = Files.list(run)) {
       // A JVM that is killed can leave half a line.
       Files.writeString(lists.findFirst().orElseThrow(), "@lambda-pr", StandardOpenOption.APPEND);
@@ -43,7 +50,7 @@ class ClassArchivesTest {
 
     archives.build(Map.of(WORKER, jar.toString()), () -> {});
 
-    assertThat(classLoadingLog(jar)).contains("picocli.AutoComplete source: shared objects file");
+    assertThat(classLoadingLog(jar)).contains("$Program source: shared objects file");
     archives.build(Map.of(WORKER, jar.toString()), () -> fail("the archive is built again"));
   }
 
@@ -66,11 +73,22 @@ class ClassArchivesTest {
     archives.build(Map.of(COMMAND, ".", WORKER, "."), () -> fail("an archive is built"));
   }
 
+  private Path programJar() throws IOException {
+    var jar = cache.resolve("program.jar");
+    var name = Program.class.getName().replace('.', '/') + ".class";
+    try (var out = new JarOutputStream(Files.newOutputStream(jar));
+        var in = Program.class.getResourceAsStream("/" + name)) {
+      out.putNextEntry(new JarEntry(name));
+      in.transferTo(out);
+    }
+    return jar;
+  }
+
   private String classLoadingLog(Path jar) throws Exception {
     var command = new ArrayList<>(archives.jvmOptions(WORKER, true));
     command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Xlog:class+load"));
-    command.addAll(List.of("-cp", jar.toString(), AutoComplete.class.getName(), "--help"));
+    command.addAll(List.of("-cp", jar.toString(), Program.class.getName()));
     var jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
     var log = new String(jvm.getInputStream().readAllBytes(), UTF_8);
     assertThat(jvm.waitFor()).isZero();
