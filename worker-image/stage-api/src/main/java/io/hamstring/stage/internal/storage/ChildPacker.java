@@ -9,45 +9,42 @@ import java.util.function.Consumer;
  * Builds the children of a {@link TreeNode} from parts that arrive in key order. The parts of a
  * leaf are entries, and the parts of a node are its children. Consecutive parts are distributed
  * evenly over as many new children as they require.
+ *
+ * <p>All children pass through {@link #append}, which joins neighbours that are too small. The
+ * overhead of arrays and nodes therefore stays near the share that {@link StateEntry#memory}
+ * charges for it, whatever the order of writes.
  */
 final class ChildPacker {
 
   private final int height;
   private final List<Object> children = new ArrayList<>();
-  private final List<Object> grandchildren = new ArrayList<>();
   private final List<StateEntry> entries = new ArrayList<>();
   private long entryBytes;
+
+  /** The parts of the next nodes, or null if there are none. */
+  private ChildPacker grandchildren;
 
   /** Creates a packer for the children of a node at this height. */
   ChildPacker(int height) {
     this.height = height;
   }
 
-  /** Adds an unchanged child. It absorbs preceding parts that are too few for a child. */
-  ChildPacker keep(Object child) {
-    if (isUnderfilled()) {
-      return addPartsOf(child);
-    }
-    packParts();
-    children.add(child);
+  /** Adds complete children. */
+  ChildPacker keepAll(List<?> complete) {
+    complete.forEach(this::keep);
     return this;
   }
 
-  /** Whether there are unpacked parts, but too few for a child of their own. */
-  boolean isUnderfilled() {
-    return height == 1
-        ? entryBytes > 0 && entryBytes < Leaf.MIN_BYTES
-        : !grandchildren.isEmpty() && grandchildren.size() < TreeNode.MIN_CHILDREN;
-  }
-
-  ChildPacker addPartsOf(Object child) {
-    return child instanceof byte[] leaf
-        ? addEntries(leaf, 0, Leaf.count(leaf))
-        : addGrandchildren(((TreeNode) child).children());
+  void keep(Object child) {
+    packParts();
+    append(child);
   }
 
   ChildPacker addGrandchildren(List<?> parts) {
-    grandchildren.addAll(parts);
+    if (grandchildren == null) {
+      grandchildren = new ChildPacker(height - 1);
+    }
+    grandchildren.keepAll(parts);
     return this;
   }
 
@@ -98,16 +95,36 @@ final class ChildPacker {
 
   private void packParts() {
     if (!entries.isEmpty()) {
-      children.addAll(Leaf.pack(entries, entryBytes));
+      Leaf.pack(entries, entryBytes).forEach(this::append);
       entries.clear();
       entryBytes = 0;
     }
-    long count = grandchildren.size();
-    long nodes = (count + TreeNode.MAX_CHILDREN - 1) / TreeNode.MAX_CHILDREN;
-    for (int i = 0; i < nodes; i++) {
-      var parts = grandchildren.subList((int) (count * i / nodes), (int) (count * (i + 1) / nodes));
-      children.add(TreeNode.of(height - 1, parts));
+    if (grandchildren != null) {
+      var parts = grandchildren.build();
+      grandchildren = null;
+      long count = parts.size();
+      long nodes = Math.ceilDiv(count, TreeNode.MAX_CHILDREN);
+      for (int i = 0; i < nodes; i++) {
+        var own = parts.subList((int) (count * i / nodes), (int) (count * (i + 1) / nodes));
+        append(TreeNode.of(height - 1, own));
+      }
     }
-    grandchildren.clear();
+  }
+
+  private void append(Object child) {
+    var last = children.isEmpty() ? null : children.getLast();
+    if (last instanceof byte[] left
+        && child instanceof byte[] right
+        && Leaf.mustJoin(left, right)) {
+      children.removeLast();
+      append(Leaf.joined(left, right));
+    } else if (last instanceof TreeNode left
+        && child instanceof TreeNode right
+        && Math.min(left.size(), right.size()) < TreeNode.MIN_CHILDREN) {
+      children.removeLast();
+      addGrandchildren(left.children()).addGrandchildren(right.children()).packParts();
+    } else {
+      children.add(child);
+    }
   }
 }

@@ -27,7 +27,7 @@ public final class ImmutableTree {
     var root = node;
     while (root.size() > TreeNode.MAX_CHILDREN) {
       int height = root.height() + 1;
-      root = TreeNode.of(height, new ChildPacker(height).addPartsOf(root).build());
+      root = TreeNode.of(height, new ChildPacker(height).addGrandchildren(root.children()).build());
     }
     while (root.size() == 1 && root.child(0) instanceof TreeNode only) {
       root = only;
@@ -77,26 +77,30 @@ public final class ImmutableTree {
       var changed = apply(child, key, change);
       return changed.size() >= TreeNode.MIN_CHILDREN && changed.size() <= TreeNode.MAX_CHILDREN
           ? node.with(index, changed)
-          : repacked(node, index, new ChildPacker(node.height()).addPartsOf(changed));
+          : repacked(node, index, packer -> packer.addGrandchildren(changed.children()));
     }
     var leaf = (byte[]) node.child(index);
     var changed = Leaf.with(leaf, key, change);
-    return changed != null && changed.length >= Math.min(leaf.length, Leaf.MIN_BYTES)
+    return changed != null && !Leaf.hasShrunk(leaf, changed)
         ? node.with(index, changed)
-        : repacked(node, index, new ChildPacker(1).addMerged(leaf, List.of(change), old -> {}));
+        : repacked(node, index, packer -> packer.addMerged(leaf, List.of(change), _ -> {}));
   }
 
-  /** Replaces a child by its new parts, which are split or joined with a sibling if necessary. */
-  private static TreeNode repacked(TreeNode parent, int index, ChildPacker parts) {
-    if (!parts.isUnderfilled() || parent.size() == 1) {
-      return parent.replaced(index, index + 1, parts.build());
+  /**
+   * Replaces a child by its new parts, which are split or joined with its siblings if necessary.
+   */
+  private static TreeNode repacked(TreeNode parent, int index, Consumer<ChildPacker> parts) {
+    int from = Math.max(0, index - 1);
+    int to = Math.min(parent.size(), index + 2);
+    var packer = new ChildPacker(parent.height());
+    for (int i = from; i < to; i++) {
+      if (i == index) {
+        parts.accept(packer);
+      } else {
+        packer.keep(parent.child(i));
+      }
     }
-    if (index == 0) {
-      return parent.replaced(0, 2, parts.addPartsOf(parent.child(1)).build());
-    }
-    var joined = new ChildPacker(parent.height()).addPartsOf(parent.child(index - 1));
-    parts.build().forEach(joined::addPartsOf);
-    return parent.replaced(index - 1, index + 1, joined.build());
+    return parent.replaced(from, to, packer.build());
   }
 
   /**
@@ -159,7 +163,7 @@ public final class ImmutableTree {
     int last = lower.childFor(key);
     int first = upper.childFor(key);
     var packer = new ChildPacker(lower.height());
-    lower.children().subList(0, last).forEach(packer::keep);
+    packer.keepAll(lower.children().subList(0, last));
     if (lower.child(last) instanceof TreeNode child) {
       packer.addGrandchildren(join(child, key, (TreeNode) upper.child(first)));
     } else {
@@ -169,8 +173,7 @@ public final class ImmutableTree {
           .addEntries(left, 0, Leaf.ceiling(left, key))
           .addEntries(right, Leaf.ceiling(right, key), Leaf.count(right));
     }
-    upper.children().subList(first + 1, upper.size()).forEach(packer::keep);
-    return packer.build();
+    return packer.keepAll(upper.children().subList(first + 1, upper.size())).build();
   }
 
   /** Whether {@link #visitChangesSince} would omit this entry of a later tree. */

@@ -21,8 +21,11 @@ public final class Leaf {
    */
   public static final int MAX_BYTES = 1024;
 
-  /** A leaf that shrinks below this size is merged with a neighbour. */
-  static final int MIN_BYTES = MAX_BYTES / 3;
+  /** A smaller leaf is joined with a neighbour, unless all its neighbours are large. */
+  private static final int MIN_BYTES = MAX_BYTES / 3;
+
+  /** A leaf of this size may have no room for a small one. */
+  private static final int LARGE_BYTES = MAX_BYTES - MIN_BYTES;
 
   /** Entries that require several leaves leave some room in each. */
   private static final int FILLED_BYTES = MAX_BYTES - MAX_BYTES / 8;
@@ -182,6 +185,30 @@ public final class Leaf {
       earliest = Math.min(earliest, entry(leaf, i).expiresAt());
     }
     return earliest;
+  }
+
+  /** Whether these neighbours take too little memory to be worth two arrays. They fit in one. */
+  static boolean mustJoin(byte[] left, byte[] right) {
+    return Math.min(left.length, right.length) < MIN_BYTES
+        && Math.max(left.length, right.length) < LARGE_BYTES;
+  }
+
+  /** Whether a change has emptied a leaf, or shrunk it so far that {@link #mustJoin} can apply. */
+  static boolean hasShrunk(byte[] before, byte[] after) {
+    return after.length < before.length
+        && (count(after) == 0
+            || (after.length < MIN_BYTES && before.length >= MIN_BYTES)
+            || (after.length < LARGE_BYTES && before.length >= LARGE_BYTES));
+  }
+
+  static byte[] joined(byte[] left, byte[] right) {
+    var entries = new ArrayList<StateEntry>(count(left) + count(right));
+    for (var leaf : List.of(left, right)) {
+      for (int i = 0; i < count(leaf); i++) {
+        entries.add(entry(leaf, i));
+      }
+    }
+    return of(entries, left.length + right.length - POSITIONS);
   }
 
   /**

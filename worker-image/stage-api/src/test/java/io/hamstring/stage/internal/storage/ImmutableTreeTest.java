@@ -17,7 +17,9 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImmutableTreeTest {
 
@@ -148,6 +150,7 @@ class ImmutableTreeTest {
   private static void assertHolds(
       ImmutableTree tree, NavigableMap<String, Item> model, Shape shape, Random random) {
     assertThat(visit(tree, "")).isEqualTo(List.copyOf(model.values()));
+    assertHeapNearCharge(tree);
     var from = shape.key(random);
     assertThat(visit(tree, from)).isEqualTo(List.copyOf(model.tailMap(from).values()));
     for (int i = 0; i < 300; i++) {
@@ -191,7 +194,7 @@ class ImmutableTreeTest {
   /** Sequential keys leave half-empty leaves, and removals the smallest ones. */
   @ParameterizedTest
   @EnumSource(names = {"TINY", "COMMON_PREFIXES", "FEW_LARGE_VALUES"})
-  void accountedMemoryCoversTheArraysAfterAnyHistory(Shape shape) {
+  void chargeCoversTheHeapAfterInsertionsAndRemovals(Shape shape) {
     var random = new Random(1);
     var items = new TreeMap<String, Item>();
     changes(shape, random, items, 4 * KEYS, 0);
@@ -201,11 +204,76 @@ class ImmutableTreeTest {
 
     for (var tree :
         List.of(ascending, oneByOne(ascending, removals), merged(ascending, removals))) {
-      var accounted = new ArrayList<Long>();
-      tree.visitFrom(Keys.LOWEST, entry -> accounted.add(entry.memory()));
-      assertThat(heapOf(tree.root()))
-          .isLessThanOrEqualTo(accounted.stream().mapToLong(Long::longValue).sum());
+      assertThat(heapOf(tree.root())).isLessThanOrEqualTo(chargeOf(tree));
     }
+  }
+
+  /** Large values keep small entries in separate leaves, until they are deleted or shrink. */
+  @ParameterizedTest
+  @CsvSource({
+    "false, 1100, -1", "true, 1100, -1", "false, 1100, 0", "true, 1100, 0",
+    "false, 1010, 0", "true, 1010, 0", "false, 1010, 325", "true, 1010, 325"
+  })
+  void smallEntriesAreJoinedWhenTheValuesBetweenThemShrink(boolean inBulk, int before, int after) {
+    var writes = new ArrayList<StateEntry>();
+    var shrinking = new ArrayList<StateEntry>();
+    for (int order = 0; order < KEYS; order++) {
+      writes.add(sized(order + "/payload", before));
+      writes.add(sized(order + "/status", 4));
+      shrinking.add(sized(order + "/payload", after));
+    }
+    Collections.shuffle(shrinking, new Random(1));
+    var tree = oneByOne(ImmutableTree.EMPTY, writes);
+
+    for (int from = 0; from < KEYS; from += 100) {
+      var changes = shrinking.subList(from, from + 100);
+      tree = inBulk ? merged(tree, changes) : oneByOne(tree, changes);
+      assertHeapNearCharge(tree);
+    }
+  }
+
+  /** Each round writes or deletes most keys of a range, with sizes around the leaves' limits. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void heapStaysNearTheChargeAfterAnySequenceOfWrites(long seed) {
+    var random = new Random(seed);
+    int[] sizes = {-1, -1, -1, -1, 0, 0, 20, 325, 660, 700, 1_010, 1_100};
+    var tree = ImmutableTree.EMPTY;
+    for (int round = 0; round < 60; round++) {
+      int size = sizes[random.nextInt(sizes.length)];
+      int spared = 2 << random.nextInt(8);
+      int from = random.nextInt(KEYS / 2);
+      var changes = new ArrayList<StateEntry>();
+      for (int key = from, to = from + random.nextInt(KEYS); key < to; key++) {
+        if (key % spared != 0 || round % 10 == 0) {
+          changes.add(
+              sized(
+                  "" + (char) (key / 256) + (char) (key % 256),
+                  key % 2 == 0 && round % 10 == 0 ? 0 : size));
+        }
+      }
+      Collections.shuffle(changes, random);
+      var changed = random.nextBoolean() ? merged(tree, changes) : oneByOne(tree, changes);
+      assertHeapNearCharge(changed);
+      tree = changed.joinedAt(new byte[] {(byte) random.nextInt(60)}, tree);
+      assertHeapNearCharge(tree);
+    }
+  }
+
+  /** An entry with a value of this size, or a tombstone for -1. */
+  private static StateEntry sized(String key, int size) {
+    return StateEntry.row(bytes(key), size < 0 ? null : new byte[size]);
+  }
+
+  private static void assertHeapNearCharge(ImmutableTree tree) {
+    assertThat(heapOf(tree.root()))
+        .isLessThanOrEqualTo(heapOf(ImmutableTree.EMPTY.root()) + chargeOf(tree) * 5 / 4);
+  }
+
+  private static long chargeOf(ImmutableTree tree) {
+    var charges = new ArrayList<Long>();
+    tree.visitFrom(Keys.LOWEST, entry -> charges.add(entry.memory()));
+    return charges.stream().mapToLong(Long::longValue).sum();
   }
 
   /** The heap with compressed references, which a JVM uses below 32 GiB. */
