@@ -8,6 +8,8 @@
   </appender>
   <logger name="io.hamstring" level="INFO" />
   <logger name="io.javaoperatorsdk" level="INFO" />
+  <!-- It logs the end of each poll that reaches its size limit as an error. -->
+  <logger name="org.apache.kafka.clients.consumer.internals.CompletedFetch" level="OFF" />
   <root level="WARN">
     <appender-ref ref="file" />
   </root>

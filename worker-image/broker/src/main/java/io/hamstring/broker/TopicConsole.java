@@ -133,6 +133,8 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
             "bootstrap.servers", bootstrapServers,
             "isolation.level", "read_committed",
             "auto.offset.reset", "earliest",
+            // A response can decompress to a thousand times its size.
+            "max.poll.records", "1",
             "fetch.max.bytes", "4194304"),
         new ByteArrayDeserializer(),
         new ByteArrayDeserializer());

@@ -2,8 +2,11 @@ package io.hamstring.kafka;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -18,6 +21,7 @@ import io.hamstring.architecture.CommonRules;
 import io.hamstring.architecture.PackageDependencies;
 import io.hamstring.architecture.ScannedClasses;
 import java.util.Set;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 
 @AnalyzeClasses(
     packages = "io.hamstring.kafka",
@@ -75,6 +79,13 @@ class ArchitectureTest {
           .resideInAPackage("org.apache.kafka.common.errors..");
 
   @ArchTest
+  static final ArchRule everyConsumerIsBounded =
+      noClasses()
+          .that(not(belongTo("BoundedConsumer")))
+          .should()
+          .callConstructorWhere(target(owner(type(KafkaConsumer.class))));
+
+  @ArchTest
   static final ArchRule onlyTheseClassesUseTheAdminClient =
       noClasses()
           .that(
@@ -98,6 +109,8 @@ class ArchitectureTest {
                       "PartitionHandover",
                       "ChangelogAdmin",
                       "TableAdmin",
+                      "CleanupRequest",
+                      "OffsetRequests",
                       "LeaderTracker",
                       "SharedAdminClient",
                       "DatabaseResume",

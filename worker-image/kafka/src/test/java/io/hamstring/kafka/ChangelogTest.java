@@ -9,6 +9,7 @@ import io.hamstring.contract.records.StateDecision;
 import io.hamstring.contract.report.StateReport;
 import io.hamstring.kafka.changelog.ChangelogAdmin;
 import io.hamstring.kafka.changelog.KafkaChangelogReader;
+import io.hamstring.kafka.consumer.BoundedConsumer;
 import io.hamstring.kafka.leader.CurrentLogEndReader;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.stage.Partition;
@@ -20,11 +21,21 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerInterceptor;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +142,54 @@ class ChangelogTest {
 
     assertThat(read(new ChangelogReader.Cursor(100, entry -> true)))
         .isEqualTo(new ChangelogReader.Progress(2, ChangelogReader.Stop.END));
+  }
+
+  /** The values compress so well that one response of the broker contains all of them. */
+  @Test
+  void compressedValuesAreReadInBoundedPolls() {
+    var changelog = kafka.createTopicNamed(changelog(), 2);
+    var value = new byte[120_000];
+    long limit = BoundedConsumer.DEFAULT_POLL_BYTES;
+    int records = (int) (3 * limit / value.length);
+    var settings =
+        Map.<String, Object>of(
+            "bootstrap.servers", kafka.broker().bootstrapServers(), "compression.type", "zstd");
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer())) {
+      for (int i = 0; i < records; i++) {
+        producer.send(new ProducerRecord<>(changelog, 0, "k" + i, value));
+      }
+    }
+    var offsets = new ArrayList<Long>();
+
+    var result = read(new ChangelogReader.Cursor(0, entry -> offsets.add(entry.offset())));
+
+    assertThat(result).isEqualTo(new ChangelogReader.Progress(records, ChangelogReader.Stop.END));
+    assertThat(offsets).isEqualTo(LongStream.range(0, records).boxed().toList());
+    assertThat(LargestPoll.RECORDS.get() * value.length).isBetween(1L, limit + value.length);
+  }
+
+  /** Notes the largest number of records that a poll has returned. */
+  public static final class LargestPoll implements ConsumerInterceptor<byte[], byte[]> {
+
+    private static final AtomicLong RECORDS = new AtomicLong();
+
+    @Override
+    public void configure(Map<String, ?> settings) {
+      RECORDS.set(0);
+    }
+
+    @Override
+    public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> records) {
+      RECORDS.accumulateAndGet(records.count(), Math::max);
+      return records;
+    }
+
+    @Override
+    public void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {}
+
+    @Override
+    public void close() {}
   }
 
   @Test
@@ -373,7 +432,12 @@ class ChangelogTest {
     var reader =
         new KafkaChangelogReader(
             timeouts -> new ChangelogAdmin(Admin.create(servers), timeouts, null, Map.of(), "test"),
-            () -> servers,
+            () ->
+                Map.of(
+                    "bootstrap.servers",
+                    kafka.broker().bootstrapServers(),
+                    "interceptor.classes",
+                    List.of(LargestPoll.class)),
             new CurrentLogEndReader(() -> servers),
             false);
     try {

@@ -1,6 +1,7 @@
 package io.hamstring.cli.inspect;
 
 import io.hamstring.cli.watch.KafkaConnection;
+import io.hamstring.kafka.consumer.BoundedConsumer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,6 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Reads committed records up to fixed end offsets, without joining a consumer group. Because a user
@@ -99,8 +99,7 @@ final class TopicReader implements AutoCloseable {
     hasOwnTimeout = settings.putIfAbsent(TIMEOUT_SETTING, CALL_MILLIS) != null;
     settings.put(
         "request.timeout.ms", hasOwnTimeout ? settings.get(TIMEOUT_SETTING) : REQUEST_MILLIS);
-    consumer =
-        new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    consumer = new BoundedConsumer(settings);
     try {
       admin = Admin.create(settings);
     } catch (KafkaException invalid) {

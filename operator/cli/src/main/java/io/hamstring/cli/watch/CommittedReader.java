@@ -1,5 +1,6 @@
 package io.hamstring.cli.watch;
 
+import io.hamstring.kafka.consumer.BoundedConsumer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads the committed records of topics from their beginning. Not thread-safe. */
 public final class CommittedReader implements AutoCloseable {
@@ -35,7 +35,7 @@ public final class CommittedReader implements AutoCloseable {
     this.topics = topics;
     this.firstOffsets = firstOffsets;
     consumer =
-        new KafkaConsumer<>(
+        new BoundedConsumer(
             kafka.clientSettings(
                 Map.of(
                     "isolation.level",
@@ -52,9 +52,7 @@ public final class CommittedReader implements AutoCloseable {
                     "enable.metrics.push",
                     "false",
                     "client.id",
-                    "hamstring-reader")),
-            new ByteArrayDeserializer(),
-            new ByteArrayDeserializer());
+                    "hamstring-reader")));
     openNewPartitions();
   }
 

@@ -2,6 +2,7 @@ package io.hamstring.kafka.changelog;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.kafka.common.KafkaErrorClassifier;
+import io.hamstring.kafka.consumer.BoundedConsumer;
 import io.hamstring.kafka.leader.CurrentLogEndReader;
 import io.hamstring.recovery.client.ChangelogReader;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -21,7 +22,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -170,8 +170,7 @@ public final class KafkaChangelogReader implements ChangelogReader {
     ChangelogAdmin admin = null;
     try {
       admin = newAdmin.apply(timeouts);
-      var bytes = new ByteArrayDeserializer();
-      return new Clients(admin, new KafkaConsumer<>(consumerProperties.get(), bytes, bytes));
+      return new Clients(admin, new BoundedConsumer(consumerProperties.get()));
     } catch (RuntimeException failure) {
       Optional.ofNullable(admin).ifPresent(ChangelogAdmin::close);
       throw unanswered(failure);

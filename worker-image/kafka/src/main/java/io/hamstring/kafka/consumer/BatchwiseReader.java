@@ -8,7 +8,6 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -19,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class BatchwiseReader implements AutoCloseable {
 
   private final Supplier<Map<String, Object>> properties;
-  private final PollSizeLimit sizeLimit;
+  private final long maxPollBytes;
   private Consumer<byte[], byte[]> consumer;
 
   /**
@@ -27,7 +26,7 @@ public final class BatchwiseReader implements AutoCloseable {
    */
   public BatchwiseReader(Supplier<Map<String, Object>> properties, long maxPollBytes) {
     this.properties = properties;
-    this.sizeLimit = new PollSizeLimit(maxPollBytes, () -> {});
+    this.maxPollBytes = maxPollBytes;
   }
 
   /** Returns records of the batch that contains {@code offset}, or nothing after the timeout. */
@@ -39,7 +38,6 @@ public final class BatchwiseReader implements AutoCloseable {
       consumer.assign(Set.of(partition));
     }
     consumer.seek(partition, offset);
-    sizeLimit.startPoll();
     return consumer.poll(timeout);
   }
 
@@ -49,7 +47,7 @@ public final class BatchwiseReader implements AutoCloseable {
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 1);
     settings.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, 1);
     settings.compute(ConsumerConfig.CLIENT_ID_CONFIG, (name, id) -> id + "-batchwise");
-    return new KafkaConsumer<>(settings, sizeLimit, sizeLimit);
+    return new BoundedConsumer(settings, maxPollBytes, () -> {});
   }
 
   @Override

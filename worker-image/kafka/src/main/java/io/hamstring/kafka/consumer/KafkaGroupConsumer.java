@@ -38,7 +38,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
@@ -63,7 +62,7 @@ public final class KafkaGroupConsumer implements ConsumerClient {
   private static final Duration WARM_UP_POLL_TIMEOUT = Duration.ofMillis(50);
   private static final Duration COORDINATOR_TIMEOUT = Duration.ofMillis(500);
 
-  private final Consumer<byte[], byte[]> consumer;
+  private final BoundedConsumer consumer;
   private final MemberOffsetReader memberOffsets;
   private final KafkaOffsetReader offsetReader;
   private final OffsetSnapshotReader snapshots;
@@ -79,7 +78,6 @@ public final class KafkaGroupConsumer implements ConsumerClient {
   private final OversizedBatches oversizedBatches;
   private final InputTopicIds topicIds;
   private final PausedPartitions pausedPartitions;
-  private final PollSizeLimit pollSizeLimit;
   private final int maxPollRecords;
   private final Map<TopicPartition, Partition> partitions = new HashMap<>();
   private final UnstableOffsetListener unstableOffsets;
@@ -109,11 +107,10 @@ public final class KafkaGroupConsumer implements ConsumerClient {
    * @param staleLeaders is closed with this consumer
    * @param scans is closed with this consumer
    * @param batchwiseReader is closed with this consumer
-   * @param pollSizeLimit the consumer's deserializer
    * @param maxKeptResponses how many responses the client may keep for paused partitions
    */
   public KafkaGroupConsumer(
-      Consumer<byte[], byte[]> consumer,
+      BoundedConsumer consumer,
       KafkaOffsetReader offsetReader,
       OffsetSnapshotReader snapshots,
       CurrentLogEndReader currentLogEnds,
@@ -122,7 +119,6 @@ public final class KafkaGroupConsumer implements ConsumerClient {
       BatchScans scans,
       BatchwiseReader batchwiseReader,
       InputTopicIds topicIds,
-      PollSizeLimit pollSizeLimit,
       int maxPollRecords,
       int maxKeptResponses,
       Duration requestTimeout,
@@ -148,7 +144,6 @@ public final class KafkaGroupConsumer implements ConsumerClient {
             consumer, pausedPartitions, crashes, scans, batchwiseReader, this::toPolled);
     this.fetchTimeouts = new FetchTimeouts(requestTimeout, System.nanoTime());
     this.topicIds = topicIds;
-    this.pollSizeLimit = pollSizeLimit;
     this.maxPollRecords = maxPollRecords;
     this.incomingBytes =
         consumer.metrics().values().stream()
@@ -325,13 +320,12 @@ public final class KafkaGroupConsumer implements ConsumerClient {
   }
 
   private PollResult pollClient(Duration timeout) {
-    pollSizeLimit.startPoll();
     try {
       boolean isWarmUp = releasedPartitions == null;
       var fetched = consumer.poll(isWarmUp ? timeout : releasedPartitions.pollTimeout(timeout));
       var pollResult = toPolled(fetched);
       pausedPartitions.polled(
-          fetched.partitions(), pollSizeLimit.isReached() || fetched.count() >= maxPollRecords);
+          fetched.partitions(), consumer.hasReachedLimit() || fetched.count() >= maxPollRecords);
       return corruptBatches.update(pollResult);
     } catch (OutOfMemoryError fatal) {
       crashes.ranOutOfMemory();

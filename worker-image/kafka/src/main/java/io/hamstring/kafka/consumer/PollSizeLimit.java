@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.Deserializer;
  *
  * <p>Use one instance for keys and values, because the client calls no deserializer for null.
  */
-public final class PollSizeLimit implements Deserializer<byte[]>, ClusterResourceListener {
+final class PollSizeLimit implements Deserializer<byte[]>, ClusterResourceListener {
 
   private final long limit;
   private final Runnable onMetadataUpdate;
@@ -27,7 +27,7 @@ public final class PollSizeLimit implements Deserializer<byte[]>, ClusterResourc
 
   private boolean isReached;
 
-  public PollSizeLimit(long limit, Runnable onMetadataUpdate) {
+  PollSizeLimit(long limit, Runnable onMetadataUpdate) {
     this.limit = limit;
     this.onMetadataUpdate = onMetadataUpdate;
   }
@@ -38,7 +38,7 @@ public final class PollSizeLimit implements Deserializer<byte[]>, ClusterResourc
     onMetadataUpdate.run();
   }
 
-  public void startPoll() {
+  void startPoll() {
     bytes = 0;
     isReached = false;
   }

@@ -17,11 +17,11 @@ import io.hamstring.kafka.config.ClientProperties;
 import io.hamstring.kafka.config.SecretFiles;
 import io.hamstring.kafka.consumer.BatchScans;
 import io.hamstring.kafka.consumer.BatchwiseReader;
+import io.hamstring.kafka.consumer.BoundedConsumer;
 import io.hamstring.kafka.consumer.FetchCrashes;
 import io.hamstring.kafka.consumer.InputTopicIds;
 import io.hamstring.kafka.consumer.KafkaGroupConsumer;
 import io.hamstring.kafka.consumer.OffsetSnapshotReader;
-import io.hamstring.kafka.consumer.PollSizeLimit;
 import io.hamstring.kafka.leader.CurrentLogEndReader;
 import io.hamstring.kafka.leader.LeaderProbe;
 import io.hamstring.kafka.leader.StaleLeaderWatch;
@@ -65,7 +65,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
@@ -410,8 +409,7 @@ public class KafkaClientFactory implements ClientFactory {
       var stage = settings.stage();
       var offsetReader = new KafkaOffsetReader(admin, stage.group(), stage.inputs());
       inputTopicIds = new InputTopicIds(offsetReader);
-      var pollSizeLimit = new PollSizeLimit(MEMORY.poll(), inputTopicIds::metadataUpdated);
-      var consumer = new KafkaConsumer<>(properties, pollSizeLimit, pollSizeLimit);
+      var consumer = new BoundedConsumer(properties, MEMORY.poll(), inputTopicIds::metadataUpdated);
       int responseSize = intValue(properties, ConsumerConfig.FETCH_MAX_BYTES_CONFIG);
       return new KafkaGroupConsumer(
           consumer,
@@ -428,7 +426,6 @@ public class KafkaClientFactory implements ClientFactory {
               () -> clientProperties.admin(), DaemonExecutors.named("hamstring-batch-scan")),
           new BatchwiseReader(() -> clientProperties.changelogConsumer(), MEMORY.poll()),
           inputTopicIds,
-          pollSizeLimit,
           intValue(properties, ConsumerConfig.MAX_POLL_RECORDS_CONFIG),
           Math.max(1, (int) (MEMORY.keptResponses() / responseSize)),
           ClientProperties.requestTimeoutOf(properties),

@@ -3,8 +3,7 @@ package io.hamstring.kafka.tables;
 import io.hamstring.kafka.admin.CurrentBrokers;
 import io.hamstring.kafka.common.KafkaErrorClassifier;
 import io.hamstring.kafka.common.KafkaTypeConverter;
-import io.hamstring.kafka.consumer.PollSizeLimit;
-import io.hamstring.recovery.client.MemoryBudget;
+import io.hamstring.kafka.consumer.BoundedConsumer;
 import io.hamstring.recovery.client.TableClient.ByTopic;
 import io.hamstring.recovery.client.TableClient.Cursor;
 import io.hamstring.recovery.client.TableClient.Position;
@@ -37,7 +36,6 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,10 +55,6 @@ final class TableConsumer {
    */
   private static final Duration LOCATING_POLL = Duration.ofMillis(50);
 
-  /** A quarter of the input's limit, because the memory budget does not include fetched rows. */
-  private static final long POLL_BYTES =
-      new MemoryBudget(Runtime.getRuntime().maxMemory()).poll() / 4;
-
   /** The position of a partition whose first offset is not known yet. */
   private static final Position BEGINNING = new Position(-1, -1);
 
@@ -79,8 +73,6 @@ final class TableConsumer {
   /** The IDs that were requested since the latest metadata update, by topic. */
   private final Map<String, String> currentIds = new HashMap<>();
 
-  private final PollSizeLimit pollSizeLimit =
-      new PollSizeLimit(POLL_BYTES, () -> hasNewMetadata.set(true));
   private final Function<RuntimeException, TableUnavailableException> failures;
 
   /** Set while the consumer is in use, so that it is never closed during a call. */
@@ -182,7 +174,6 @@ final class TableConsumer {
 
   /** Returns the next records of each partition, and advances the positions. */
   private Map<Partition, List<Row>> poll() {
-    pollSizeLimit.startPoll();
     var wait = positions.containsValue(BEGINNING) ? LOCATING_POLL : POLL;
     var timeout = isWoken.getAndSet(false) ? Duration.ZERO : wait;
     var polled = unlessCutShort(() -> consumer.poll(timeout)).orElse(ConsumerRecords.empty());
@@ -331,7 +322,9 @@ final class TableConsumer {
           successors.isEmpty()
               ? properties.get()
               : CurrentBrokers.withBootstrap(properties.get(), List.copyOf(successors));
-      consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), pollSizeLimit);
+      consumer =
+          new BoundedConsumer(
+              settings, BoundedConsumer.DEFAULT_POLL_BYTES, () -> hasNewMetadata.set(true));
     }
   }
 

@@ -26,8 +26,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,10 +102,9 @@ class PausedPartitionsTest {
             Admin.create(Map.of("bootstrap.servers", kafka.broker().internalServers())),
             settings.group(),
             List.of(topic));
-    var pollSizeLimit = new PollSizeLimit(5 * VALUE.length(), () -> {});
     var consumer =
         new KafkaGroupConsumer(
-            new KafkaConsumer<>(
+            new BoundedConsumer(
                 Map.of(
                     "bootstrap.servers",
                     kafka.broker().internalServers(),
@@ -123,8 +120,8 @@ class PausedPartitionsTest {
                     1_000,
                     "max.poll.records",
                     8),
-                new ByteArrayDeserializer(),
-                pollSizeLimit),
+                5 * VALUE.length(),
+                () -> {}),
             reader,
             new OffsetSnapshotReader(reader, reader.admin()),
             new CurrentLogEndReader(Map::of),
@@ -137,7 +134,6 @@ class PausedPartitionsTest {
             new BatchScans(Map::of, DaemonExecutors.named("scan")),
             new BatchwiseReader(Map::of, 1),
             new InputTopicIds(reader),
-            pollSizeLimit,
             8,
             1,
             Duration.ofSeconds(30),
