@@ -46,18 +46,20 @@ class ReleasedOffsetsTest {
     var checkpoint =
         new StateCheckpoint(
             partition, () -> WorkerVersion.NONE, null, metadata.contains("replay="));
-    checkpoint.found(
-        stored,
+    var snapshot =
         new OffsetSnapshot(
             parsed.clusterId(),
             Map.of(),
             Map.of(partition, stored),
             Set.of(),
             Map.of(partition, new OffsetSnapshot.Range(0, offset)),
-            Map.of()));
+            Map.of());
+    checkpoint.found(stored, snapshot);
+    var count = new PartitionCount(partition, metadata.contains("partitions="));
+    count.found(snapshot);
     if (metadata.contains("state=none")) {
       checkpoint.doubt();
     }
-    return checkpoint.describe(groupOffset.stored(), null, null, -1).metadata();
+    return count.describe(checkpoint.describe(groupOffset.stored(), null, null, -1)).metadata();
   }
 }
