@@ -2,7 +2,7 @@ package io.hamstring.operator.resources;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.hamstring.operator.telemetry.PipelineKey;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The operator's view of the pipelines' Kubernetes objects, which can lag behind the cluster. */
 public interface ObjectCache {
@@ -11,11 +11,10 @@ public interface ObjectCache {
   PipelineObjects objectsOf(PipelineKey pipeline, String uid);
 
   /**
-   * Adds the operator's own write to the cache before the watch event arrives.
-   *
-   * @param before the cached object that the write has replaced
+   * Sends a write and caches its response, so that the next step sees it before the watch event
+   * arrives. That event triggers no reconciliation.
    */
-  <R extends HasMetadata> void recordWrite(R written, Optional<R> before);
+  <R extends HasMetadata> R write(R object, UnaryOperator<R> request);
 
   /** False as soon as the operator stops, which empties the cache. */
   boolean isRunning();

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -190,18 +191,10 @@ public final class OwnedResourceCache {
         .flatMap(id -> informer.get(id).stream());
   }
 
-  /** Adds the operator's own write to the cache before the watch event arrives. */
-  <R extends HasMetadata> void recordWrite(Class<R> kind, R written, Optional<R> before) {
-    var id = ResourceID.fromResource(written);
-    if (before.isEmpty()) {
-      informer(kind).handleRecentResourceCreate(id, written);
-    } else if (!before
-        .get()
-        .getMetadata()
-        .getResourceVersion()
-        .equals(written.getMetadata().getResourceVersion())) {
-      informer(kind).handleRecentResourceUpdate(id, written, before.get());
-    }
+  @SuppressWarnings("unchecked")
+  <R extends HasMetadata> R write(R object, UnaryOperator<R> request) {
+    var kind = (Class<R>) object.getClass();
+    return informer(kind).eventFilteringUpdateAndCacheResource(object, request);
   }
 
   @SuppressWarnings("unchecked")

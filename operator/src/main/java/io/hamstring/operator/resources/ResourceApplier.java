@@ -187,9 +187,10 @@ public final class ResourceApplier {
   private void patch(Deployment live, String patch, ApplyRun applyRun) {
     applyRun.requireOwner();
     try {
-      var written = client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+      var written =
+          cache.write(
+              live, _ -> client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
       log("patched", written);
-      cache.recordWrite(written, Optional.of(live));
       applyRun.onApplied(written);
     } catch (KubernetesClientException failed) {
       // The event of a deletion triggers the next reconciliation.
@@ -314,9 +315,15 @@ public final class ResourceApplier {
     var marked = serialization.clone(desired);
     marked.getMetadata().getAnnotations().put(APPLIED_HASH, hash);
     var written =
-        client.resource(marked).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
+        cache.write(
+            marked,
+            _ ->
+                client
+                    .resource(marked)
+                    .fieldManager(FIELD_MANAGER)
+                    .forceConflicts()
+                    .serverSideApply());
     log(actual.isEmpty() ? "created" : "applied", marked);
-    cache.recordWrite(written, seen);
     actual
         .flatMap(live -> appliedVersions.revertedChange(live, written))
         .ifPresent(applyRun.reverted::add);

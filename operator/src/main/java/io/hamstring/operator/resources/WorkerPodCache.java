@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -110,9 +111,8 @@ public final class WorkerPodCache implements ObjectCache, PodLookup, StagePodSou
   }
 
   @Override
-  @SuppressWarnings("unchecked")
-  public <R extends HasMetadata> void recordWrite(R written, Optional<R> before) {
-    ownedResourceCache.recordWrite((Class<R>) written.getClass(), written, before);
+  public <R extends HasMetadata> R write(R object, UnaryOperator<R> request) {
+    return ownedResourceCache.write(object, request);
   }
 
   @Override

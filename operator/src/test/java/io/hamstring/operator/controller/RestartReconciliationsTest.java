@@ -11,7 +11,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The first lists of the informers are no changes, however late their events are handled. */
+/** Neither the informers' first lists nor the operator's own writes count as changes. */
 @Tag("slow")
 class RestartReconciliationsTest {
 
@@ -31,7 +31,7 @@ class RestartReconciliationsTest {
       """;
 
   @Test
-  void restartReconcilesEachPipelineOnce() throws Exception {
+  void restartAndEditReconcileEachPipelineOnce() throws Exception {
     try (var api = new MockApiServer();
         var worker = new FakeWorker(Report.of("w", 1).report())) {
       try (var _ = HamstringOperator.start(api.client, MockApiServer.settings())) {
@@ -51,6 +51,12 @@ class RestartReconciliationsTest {
         awaitPolls(worker);
 
         assertThat(reconciliationsOf(restarted)).isEqualTo(PIPELINES);
+
+        api.apply("p1", SPEC.formatted("p1").replace("replicas: 1", "replicas: 2"));
+        EVENTUALLY.until(() -> api.deployment("p1-a").getSpec().getReplicas() == 2);
+        awaitPolls(worker);
+
+        assertThat(reconciliationsOf(restarted)).isEqualTo(PIPELINES + 1);
       }
     }
   }

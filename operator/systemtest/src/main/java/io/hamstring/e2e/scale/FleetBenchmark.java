@@ -203,6 +203,7 @@ final class FleetBenchmark {
         () -> fleet.servers().killable().stream().allMatch(fleet.servers()::isWatched));
     limits.check(
         "restart: healthy and connected, s", since(began).toSeconds(), MAX_RESTART_SECONDS);
+    limits.check("restart: reconciliations", operator.endedReconciliations(), options.pipelines);
   }
 
   private Sample await(String what, Predicate<Sample> condition) {

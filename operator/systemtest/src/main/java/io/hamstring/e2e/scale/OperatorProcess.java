@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
  */
 record OperatorProcess(ContainerProcess process) {
 
+  private static final String RECONCILE_TIME =
+      "operator_sdk_controllers_execution_reconcile_seconds";
   private static final URI METRICS = URI.create("http://127.0.0.1:8079/metrics");
   private static final String GC_LOG = "/tmp/collections.log";
   private static final Pattern PAUSE = Pattern.compile("(?m) Pause .* ([0-9.]+)ms$");
@@ -85,13 +87,17 @@ record OperatorProcess(ContainerProcess process) {
   /** How busy the operator's reconciliation threads are, as text. */
   String reconciliations() throws IOException {
     var lines = metrics();
-    var time = "operator_sdk_controllers_execution_reconcile_seconds";
     return String.format(
         Locale.ROOT,
         "%.0f reconciliations queued or running; %.0f have ended, after %.1f s in total",
         sum(lines, "operator_sdk_reconciliations_queue_size", ""),
-        sum(lines, time + "_count", ""),
-        sum(lines, time + "_sum", ""));
+        sum(lines, RECONCILE_TIME + "_count", ""),
+        sum(lines, RECONCILE_TIME + "_sum", ""));
+  }
+
+  /** The number of reconciliations that have ended since the operator started. */
+  double endedReconciliations() throws IOException {
+    return sum(metrics(), RECONCILE_TIME + "_count", "");
   }
 
   private static List<String> metrics() throws IOException {
