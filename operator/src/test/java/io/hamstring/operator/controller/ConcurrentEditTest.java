@@ -5,11 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
-import io.fabric8.kubernetes.client.http.Interceptor;
-import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.time.Duration;
@@ -44,7 +40,8 @@ class ConcurrentEditTest {
   private final Map<String, Runnable> beforeWrite = new ConcurrentHashMap<>();
 
   private final HamstringOperator operator =
-      HamstringOperator.start(interceptingClient(), MockApiServer.settings());
+      HamstringOperator.start(
+          new WriteInterceptor(this::runEditsBefore).addTo(api.client), MockApiServer.settings());
 
   @AfterEach
   void stop() {
@@ -98,34 +95,22 @@ class ConcurrentEditTest {
               undone.getSpec().setTemplate(old.getSpec().getTemplate());
               undone.getMetadata().setAnnotations(old.getMetadata().getAnnotations());
             });
-    // Lets the operator's cache receive the change while the reconciliation is blocked.
-    await().pollDelay(Duration.ofSeconds(1)).until(() -> version().equals(versionOf(old)));
   }
 
   private void scaleTo(int count) {
     api.unlockedDeployment(STAGE).accept(scaled -> scaled.getSpec().setReplicas(count));
-    // Lets the operator's cache receive the change while the reconciliation is blocked.
-    await().pollDelay(Duration.ofSeconds(1)).until(() -> replicas() == count);
   }
 
   private int replicas() {
     return api.deployment(STAGE).getSpec().getReplicas();
   }
 
-  private KubernetesClient interceptingClient() {
-    var interceptor =
-        new Interceptor() {
-          @Override
-          public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-            for (var kind : beforeWrite.keySet()) {
-              if (request.method().equals("PATCH") && request.uri().getPath().contains(kind)) {
-                beforeWrite.remove(kind).run();
-              }
-            }
-          }
-        };
-    var http = api.client.getHttpClient().newBuilder().addOrReplaceInterceptor("undo", interceptor);
-    return new KubernetesClientImpl(http.build(), api.client.getConfiguration());
+  private void runEditsBefore(HttpRequest write) {
+    for (var kind : beforeWrite.keySet()) {
+      if (write.uri().getPath().contains(kind)) {
+        beforeWrite.remove(kind).run();
+      }
+    }
   }
 
   private void apply(int concurrency) {
@@ -146,10 +131,6 @@ class ConcurrentEditTest {
   }
 
   private String version() {
-    return versionOf(api.deployment(STAGE));
-  }
-
-  private static String versionOf(Deployment deployment) {
-    return ReservedPodNames.templateOf(deployment.getSpec().getTemplate().getMetadata());
+    return ReservedPodNames.templateOf(api.deployment(STAGE).getSpec().getTemplate().getMetadata());
   }
 }

@@ -1,0 +1,148 @@
+package io.hamstring.operator.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.hamstring.contract.names.Incarnation;
+import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.telemetry.StagePhase;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Edits, failures and manual changes meet the steps of a {@link SimulatedPipeline}. */
+class StepSimulationTest {
+
+  private static final int RUNS = Integer.getInteger("hamstring.step.runs", 12);
+  private static final String KAFKA = "kafka: {bootstrapServers: '127.0.0.1:1'}\nstages:\n";
+  private static final String FIRST = stage("first", "inputs: {topics: [in]}");
+
+  private static MockApiServer api;
+
+  private String name;
+  private SimulatedPipeline pipeline;
+
+  @BeforeAll
+  static void startApiServer() {
+    api = new MockApiServer();
+  }
+
+  @AfterAll
+  static void stopApiServer() {
+    api.close();
+  }
+
+  static LongStream seeds() {
+    return LongStream.range(0, RUNS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void removedStageLeavesNoRecordBehind(long seed) {
+    var middle = stage("middle", "inputs: {stages: [first]}");
+    start("drain", seed, FIRST + middle + stage("last", "inputs: {stages: [middle]}"));
+
+    edit(FIRST + stage("last", "inputs: {stages: [first]}"));
+    pipeline.runUntil("the end of middle", () -> pipeline.deployedVersions().size() == 2);
+    pipeline.settle();
+
+    assertThat(pipeline.workers.topicsWithLag()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void manualScalingIsRevertedWithAnEvent(long seed) {
+    start("scale", seed, FIRST);
+
+    pipeline.soon(
+        () ->
+            api.client
+                .policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace(MockApiServer.NAMESPACE)
+                .withName(name + "-first")
+                .delete());
+    pipeline.soon(
+        () ->
+            api.unlockedDeployment(name + "-first").accept(live -> live.getSpec().setReplicas(9)));
+    pipeline.runFor(30);
+
+    assertThat(api.deployment(name + "-first").getSpec().getReplicas()).isOne();
+    assertThat(api.events(name))
+        .filteredOn(event -> event.getReason().equals("ChangeReverted"))
+        .extracting(Event::getMessage)
+        .singleElement()
+        .asString()
+        .contains("spec.replicas");
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void failedVersionIsRolledBackOnlyIfTheProvenOneHasItsSecret(long seed) {
+    var secretName = "old-" + seed;
+    var secret =
+        api.client
+            .secrets()
+            .inNamespace(MockApiServer.NAMESPACE)
+            .resource(new SecretBuilder().withNewMetadata().withName(secretName).and().build());
+    var volume =
+        "template: {volumes: [{name: old, secret: {secretName: %s}}]}".formatted(secretName);
+    start("rollback", seed, stage("first", "inputs: {topics: [in]}, " + volume));
+    var proven = pipeline.deployedVersions();
+    edit(FIRST);
+    pipeline.settle();
+    var tried = pipeline.deployedVersions();
+
+    pipeline.soon(() -> tried.forEach(pipeline.workers::failTrialOf));
+    pipeline.runUntil(
+        "the report of the missing Secret",
+        () -> {
+          assertThat(pipeline.deployedVersions()).isEqualTo(tried).isNotEqualTo(proven);
+          var plan = pipeline.state().plans().get("first");
+          return plan.phase() == StagePhase.ROLLOUT_FAILED && plan.message().contains(secretName);
+        });
+
+    secret.create();
+    pipeline.runUntil("the rollback", () -> pipeline.deployedVersions().equals(proven));
+  }
+
+  private static String stage(String name, String fields) {
+    return "  - {name: %s, type: custom, processor: {className: a.B}, replicas: 1, %s}\n"
+        .formatted(name, fields);
+  }
+
+  private void start(String scenario, long seed, String stages) {
+    name = scenario + seed;
+    api.apply(name, KAFKA + stages);
+    confirmGroups("");
+    // The first numbers of a Random are alike for small seeds.
+    pipeline = new SimulatedPipeline(api, name, new Random(new SplittableRandom(seed).nextLong()));
+    pipeline.settle();
+  }
+
+  private void edit(String stages) {
+    api.apply(name, KAFKA + stages);
+    confirmGroups("@edit");
+    pipeline.onEdited();
+  }
+
+  /** Skips the checks that would ask Kafka. */
+  private void confirmGroups(String suffix) {
+    var groups =
+        Stream.of("first", "middle", "last")
+            .map(stage -> Incarnation.consumerGroup(MockApiServer.NAMESPACE, name, stage) + suffix)
+            .collect(Collectors.joining(","));
+    api.edit(
+        name,
+        "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}"
+            .formatted(PipelineAnnotations.NEW_GROUP, groups));
+  }
+}
