@@ -21,6 +21,7 @@ import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.spec.SecretKeyReference.Kind;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import io.hamstring.operator.telemetry.TimeScale;
+import io.hamstring.support.runtime.HttpServers;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -121,19 +122,21 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Returns the command that runs a worker here, with {@code more} entries of the class path. */
   public static List<String> workerCommand(List<Path> more) throws IOException {
-    return List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xms32m",
-        "-XX:MaxRAMPercentage=66",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-XX:-UsePerfData",
-        "-Xshare:auto",
-        "--enable-native-access=ALL-UNNAMED",
-        "-Dsun.misc.unsafe.memory.access=allow",
-        "-cp",
-        workerClassPath(more),
-        "io.hamstring.worker.WorkerMain");
+    var command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xms32m",
+                "-XX:MaxRAMPercentage=66",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Xshare:auto",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dsun.misc.unsafe.memory.access=allow"));
+    command.addAll(HttpServers.jvmOptions());
+    command.addAll(List.of("-cp", workerClassPath(more), "io.hamstring.worker.WorkerMain"));
+    return List.copyOf(command);
   }
 
   static String workerClassPath(List<Path> more) throws IOException {
