@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,7 +27,6 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -85,7 +84,8 @@ public final class VerifiedReader implements AutoCloseable {
     var existing = existing(query.topics());
     var partitions = partitionsOf(existing.values());
     var ends = offsets(partitions, OffsetSpec.latest());
-    var firsts = offsets(partitions, OffsetSpec.forTimestamp(0));
+    var retentions = retentions(existing.keySet());
+    var firsts = offsets(keptLongerThanOthers(partitions, retentions), OffsetSpec.forTimestamp(0));
     var starts = offsets(partitions, OffsetSpec.earliest());
     var filled =
         partitions.stream()
@@ -97,6 +97,7 @@ public final class VerifiedReader implements AutoCloseable {
         (topic, withRecords) -> {
           var oldest =
               withRecords.stream()
+                  .filter(firsts::containsKey)
                   .map(partition -> firsts.get(partition).timestamp())
                   .filter(timestamp -> timestamp >= 0)
                   .min(Long::compare)
@@ -110,14 +111,35 @@ public final class VerifiedReader implements AutoCloseable {
           .forEach((partition, stored) -> ofGroup.put(partition, stored.offset()));
       offsets.put(group, ofGroup);
     }
-    return new KafkaFacts(offsets, topics, retentions(existing.keySet()), now);
+    return new KafkaFacts(offsets, topics, retentions, now);
+  }
+
+  /** Only their age matters, and a search by time is slow in tiered storage. */
+  private static Set<Partition> keptLongerThanOthers(
+      Set<Partition> partitions, Map<String, TopicRetention> retentions) {
+    return partitions.stream()
+        .filter(
+            one ->
+                TopicRetention.shorterThan(one.topic(), retentions.keySet(), retentions)
+                    .isPresent())
+        .collect(Collectors.toSet());
   }
 
   private Map<String, TopicDescription> existing(Collection<String> topics) {
-    return readEach(
-        "describe " + String.join(", ", topics),
-        () -> admin.describeTopics(topics).topicNameValues(),
-        AdminErrorClassifier::isMissingTopic);
+    Supplier<Future<Map<String, TopicDescription>>> described =
+        () ->
+            PartialResults.collect(admin.describeTopics(topics).topicNameValues())
+                .thenApply(VerifiedReader::withoutMissingTopics);
+    return read("describe " + String.join(", ", topics), described);
+  }
+
+  private static <V> Map<String, V> withoutMissingTopics(PartialResults<String, V> results) {
+    for (var failure : results.failed().values()) {
+      if (!AdminErrorClassifier.isMissingTopic(failure)) {
+        throw new CompletionException(Objects.requireNonNullElse(failure.getCause(), failure));
+      }
+    }
+    return results.succeeded();
   }
 
   public static Set<Partition> partitionsOf(Collection<TopicDescription> topics) {
@@ -175,22 +197,6 @@ public final class VerifiedReader implements AutoCloseable {
         .stream()
         .filter(stored -> stored.getValue() != null)
         .collect(Collectors.toMap(stored -> fromKafka(stored.getKey()), Map.Entry::getValue));
-  }
-
-  /** Like {@link #read}, for a batched request. Keys that fail in the expected way are omitted. */
-  private <V> Map<String, V> readEach(
-      String what, Supplier<Map<String, KafkaFuture<V>>> request, Predicate<Exception> isExpected) {
-    return read(
-        what,
-        () ->
-            PartialResults.collect(request.get())
-                .thenCompose(
-                    results ->
-                        results.failed().values().stream()
-                            .filter(isExpected.negate())
-                            .findFirst()
-                            .map(CompletableFuture::<Map<String, V>>failedFuture)
-                            .orElse(CompletableFuture.completedFuture(results.succeeded()))));
   }
 
   /**

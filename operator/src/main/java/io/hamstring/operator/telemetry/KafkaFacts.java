@@ -24,7 +24,8 @@ public record KafkaFacts(
    * The content of a topic.
    *
    * @param hasRecords whether a partition has records below its last stable offset
-   * @param oldest the earliest timestamp among the first records of its partitions, or null
+   * @param oldest the earliest timestamp among the first records of its partitions; null if it has
+   *     none, or if no other topic of the query has a shorter retention
    */
   public record Topic(boolean hasRecords, Instant oldest) {}
 

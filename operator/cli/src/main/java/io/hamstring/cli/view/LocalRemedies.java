@@ -38,7 +38,8 @@ public final class LocalRemedies {
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(
-                    "the option --confirm-group "
+                    found.group()
+                        + " or, with --kafka, the option --confirm-group "
                         + found.group(1).replace(",", " --confirm-group ")));
   }
 }
