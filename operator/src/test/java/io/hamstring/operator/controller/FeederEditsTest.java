@@ -50,6 +50,7 @@ class FeederEditsTest {
     apply(ENRICH, FEED.replace("changes", "events"));
     assertThat(feeders()).containsExactly(feeder(GROUP, "events"));
 
+    api.edit("p", "{\"metadata\": {\"annotations\": {\"hamstring.io/new-group\": \"other\"}}}");
     apply(ENRICH, FEED.replace("[changes]}", "[updates]}, group: other"));
     assertThat(feeders()).containsExactly(feeder("other", "updates"));
 

@@ -465,7 +465,10 @@ class SafeRolloutTest {
 
     apply(SPEC.formatted(1, 1).replace("127.0.0.1:1", "127.0.0.1:2"));
 
-    assertThat(api.full(name, "SpecValid").message).contains("spec.kafka.bootstrapServers");
+    EVENTUALLY.untilAsserted(
+        () ->
+            assertThat(api.full(name, "SpecValid").message)
+                .contains("spec.kafka.bootstrapServers"));
     assertThat(template()).isEqualTo(old);
   }
 
@@ -601,7 +604,7 @@ class SafeRolloutTest {
         .edit(pod -> pod.edit().editSpec().withVolumes(volumes).endSpec().build());
     api.edit(
         name,
-        "{\"metadata\":{\"annotations\":{\"hamstring.io/new-group\":\"%s\"}}}".formatted(name));
+        "{\"metadata\":{\"annotations\":{\"hamstring.io/new-group\":\"%s@2\"}}}".formatted(name));
     apply(spec.replace("127.0.0.1:1", "127.0.0.1:2"));
 
     api.apply(neighbour, spec);
