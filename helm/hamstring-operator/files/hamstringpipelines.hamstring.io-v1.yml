@@ -2133,6 +2133,9 @@ spec:
                     idReused:
                       description: True if the phase is Failed only because a different request reused the ID of a completed request. The other fields describe the completed request.
                       type: boolean
+                    losesState:
+                      description: Whether a rewind can lose state that the stage does not rebuild. Set only for a dry run.
+                      type: boolean
                     message:
                       description: "Progress or result of the request, including the recommended action after a failure."
                       type: string

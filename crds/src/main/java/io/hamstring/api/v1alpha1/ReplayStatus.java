@@ -41,6 +41,10 @@ public class ReplayStatus extends ApiObject {
   public Long records;
 
   @JsonPropertyDescription(
+      "Whether a rewind can lose state that the stage does not rebuild. Set only for a dry run.")
+  public Boolean losesState;
+
+  @JsonPropertyDescription(
       "Affected partitions, if there are at most 1000. Removed from older requests when"
           + " necessary to limit the status size.")
   public List<ReplayPartitionStatus> partitions;

@@ -174,7 +174,10 @@ public record PipelineConditions(
                 Comparator.comparing(ObservedCondition::status)
                     .thenComparing(condition -> !condition.stopsStage())
                     .thenComparing(
-                        condition -> !SymptomCauses.keepsRecordsWaiting(type, condition.reason())))
+                        condition -> !SymptomCauses.keepsRecordsWaiting(type, condition.reason()))
+                    .thenComparing(
+                        condition ->
+                            !condition.reason().equals(SymptomEvaluator.INPUT_NEVER_WRITTEN)))
             .orElseThrow();
     if (type == SymptomType.WORKERS_NOT_READY && worst.status() == ConditionStatus.FALSE) {
       return missingWorkers(look).orElse(worst);

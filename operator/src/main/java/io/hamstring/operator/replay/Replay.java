@@ -84,8 +84,13 @@ public record Replay(
    * @param records an upper bound on the number of affected records, computed from offsets
    * @param moves the offset changes; omitted (empty) if the status has no room for them
    * @param withoutBody dead letters that could not be reprocessed because they have no body
+   * @param losesState the result of a dry run, or null
    */
-  record Extent(long records, List<Move> moves, List<String> withoutBody) {
+  record Extent(long records, List<Move> moves, List<String> withoutBody, Boolean losesState) {
+
+    Extent(long records, List<Move> moves, List<String> withoutBody) {
+      this(records, moves, withoutBody, null);
+    }
 
     Extent {
       moves = List.copyOf(moves);
@@ -139,6 +144,15 @@ public record Replay(
 
   public long records() {
     return extent.records();
+  }
+
+  /** Whether a dry run has found that the request can lose state; empty if that is unknown. */
+  public Optional<Boolean> losesState() {
+    return Optional.ofNullable(extent.losesState());
+  }
+
+  Replay losingState(boolean loses) {
+    return with(new Extent(records(), moves(), withoutBody(), loses));
   }
 
   List<Move> moves() {
@@ -209,7 +223,7 @@ public record Replay(
   }
 
   Replay withoutDetails() {
-    return with(new Extent(records(), List.of(), List.of()));
+    return with(new Extent(records(), List.of(), List.of(), extent.losesState()));
   }
 
   /** What the stage's workers have to do. */

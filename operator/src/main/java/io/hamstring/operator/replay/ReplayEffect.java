@@ -6,10 +6,9 @@ import io.hamstring.operator.spec.ReplayRequest;
 import java.util.Set;
 
 /** Describes the effect of a replay on the workers, as a phrase that can follow "would". */
-public final class ReplayEffect {
+final class ReplayEffect {
 
-  // {@code losesState} searches a dry run's message for these phrases. Do not reword them: the CLI
-  // calls that method on messages from operators of any release.
+  // The CLI of 0.8.0 searches a dry run's message for these phrases, so do not reword them.
   private static final String CLEARED = " is cleared";
   private static final String REFILLED = ", and filled";
 
@@ -21,9 +20,12 @@ public final class ReplayEffect {
 
   private ReplayEffect() {}
 
-  /** Whether the status message of a dry run announces that a rewind can lose state. */
-  public static boolean losesState(String message) {
-    return message.contains(CLEARED) && !message.contains(REFILLED);
+  /** Whether a rewind can lose state. Only the workers know whether a custom stage is stateful. */
+  static boolean losesState(Replay replay, PipelineStage stage, StageWorkers workers) {
+    return replay.action().isRewind()
+        && movedPartitions(replay) > 0
+        && !hasLookBack(stage)
+        && (workers.hasState() || workers.reports().isEmpty() && stage.type() == StageType.CUSTOM);
   }
 
   static String of(Replay replay, PipelineStage stage, StageWorkers workers) {
@@ -66,24 +68,23 @@ public final class ReplayEffect {
         + (passed == 0 ? "" : ", and never process up to " + passed + " others");
   }
 
-  /**
-   * Describes the effect on the state. Only the workers know whether a custom stage is stateful.
-   */
   private static String effectOnState(Replay replay, PipelineStage stage, StageWorkers workers) {
-    long moved = replay.moves().stream().filter(move -> move.from() != move.to()).count();
-    if (moved == 0) {
-      return "";
+    long moved = movedPartitions(replay);
+    var cleared = "the state of " + count(moved, "partition") + CLEARED;
+    if (losesState(replay, stage, workers)) {
+      return (workers.hasState() ? "; " : "; if the stage is stateful, ") + cleared;
     }
-    var partitions = count(moved, "partition");
-    if (WITH_LOOK_BACK.contains(stage.type()) && stage.settings().stage().className() == null) {
-      return "; the state of " + partitions + CLEARED + REFILLED + " from earlier records";
-    }
-    if (workers.hasState()) {
-      return "; the state of " + partitions + CLEARED;
-    }
-    return workers.reports().isEmpty() && stage.type() == StageType.CUSTOM
-        ? "; if the stage is stateful, the state of " + partitions + CLEARED
+    return moved > 0 && hasLookBack(stage)
+        ? "; " + cleared + REFILLED + " from earlier records"
         : "";
+  }
+
+  private static long movedPartitions(Replay replay) {
+    return replay.moves().stream().filter(move -> move.from() != move.to()).count();
+  }
+
+  private static boolean hasLookBack(PipelineStage stage) {
+    return WITH_LOOK_BACK.contains(stage.type()) && stage.settings().stage().className() == null;
   }
 
   private static String count(long number, String noun) {

@@ -31,6 +31,7 @@ public final class ReplayStatuses {
     status.since = replay.since().toString();
     status.message = replay.message();
     status.records = replay.records();
+    status.losesState = replay.losesState().orElse(null);
     StoredMoves.write(replay.moves(), status);
     status.withoutBody = replay.withoutBody().isEmpty() ? null : replay.withoutBody();
     return status;
@@ -70,7 +71,8 @@ public final class ReplayStatuses {
             new Replay.Extent(
                 Objects.requireNonNullElse(status.records, 0L),
                 moves.get(),
-                Objects.requireNonNullElse(status.withoutBody, List.of()))));
+                Objects.requireNonNullElse(status.withoutBody, List.of()),
+                status.losesState)));
   }
 
   private static Instant timeOf(String text) {

@@ -121,7 +121,9 @@ record ReplayStep(
       new RewindRetention(pipeline, stage).require(request, moves, group, now);
       var planned = new MissingOffsets(committed).counted(replay.with(request, moves), group);
       if (request.isDryRun()) {
-        return planned.in(Replay.Phase.DRY_RUN, "would " + effectOf(planned, committed), now);
+        return planned
+            .losingState(ReplayEffect.losesState(planned, stage, workers))
+            .in(Replay.Phase.DRY_RUN, "would " + effectOf(planned, committed), now);
       }
       if (request.action() == ReplayRequest.Action.FROM_DATABASE && planned.moves().isEmpty()) {
         return planned.in(Replay.Phase.COMPLETED, "the database is not missing any records", now);

@@ -65,6 +65,10 @@ public record ReplayRequest(
       return this == KEEP_STATE || this == DISCARD_STATE;
     }
 
+    public boolean isRewind() {
+      return this == FROM_BEGINNING || this == FROM_TIME || this == FROM_OFFSETS;
+    }
+
     public static Optional<Action> ofId(String id) {
       return Stream.of(values()).filter(action -> action.id.equals(id)).findFirst();
     }

@@ -45,6 +45,26 @@ final class Remedies {
 
   /** The remedy for a failed TLS handshake or login; empty if the code has another cause. */
   static Optional<String> forLogin(ProblemCode code) {
+    return forAuthentication(code).or(() -> forTls(code));
+  }
+
+  private static Optional<String> forTls(ProblemCode code) {
+    return Optional.ofNullable(
+        switch (code) {
+          case EXPIRED_BROKER_CERTIFICATE ->
+              "a broker's certificate has expired or is not yet valid; renew it, or correct the clocks";
+          case UNTRUSTED_BROKER ->
+              "add the CA that signed the brokers' certificates to spec.kafka.tls.trustedCertificates";
+          case WRONG_BROKER_NAME ->
+              "the broker's certificate is for another host name; correct spec.kafka.bootstrapServers, or"
+                  + " add the bootstrap and advertised host names to the brokers' certificates";
+          case HANDSHAKE_FAILED ->
+              "check spec.kafka.tls, and the TLS versions and cipher suites of the listener";
+          default -> null;
+        });
+  }
+
+  private static Optional<String> forAuthentication(ProblemCode code) {
     return Optional.ofNullable(
         switch (code) {
           case UNTRUSTED_TOKEN_ENDPOINT ->
@@ -67,18 +87,9 @@ final class Remedies {
           case MECHANISM_REFUSED ->
               "set the type in spec.kafka.authentication to one that this listener offers, or choose"
                   + " another listener in spec.kafka.bootstrapServers";
-          case EXPIRED_BROKER_CERTIFICATE ->
-              "a broker's certificate has expired or is not yet valid; renew it, or correct the clocks";
-          case UNTRUSTED_BROKER ->
-              "add the CA that signed the brokers' certificates to spec.kafka.tls.trustedCertificates";
-          case WRONG_BROKER_NAME ->
-              "the broker's certificate is for another host name; correct spec.kafka.bootstrapServers, or"
-                  + " add the bootstrap and advertised host names to the brokers' certificates";
           case CLIENT_CERTIFICATE_REFUSED ->
               "the brokers require a valid client certificate from a CA that they trust; set it in"
                   + " spec.kafka.authentication, with the type tls";
-          case HANDSHAKE_FAILED ->
-              "check spec.kafka.tls, and the TLS versions and cipher suites of the listener";
           default -> null;
         });
   }
@@ -87,13 +98,13 @@ final class Remedies {
    * Like {@link #forLogin}, for the operator, which can have its own login. The code can be null.
    */
   static Optional<String> forOperatorLogin(ProblemCode code) {
-    return Optional.ofNullable(code)
-        .flatMap(Remedies::forLogin)
-        .map(
-            remedy ->
-                remedy.contains("spec.kafka.authentication")
-                    ? remedy
-                        + ". If spec.kafka.admin.authentication is set, the operator uses only that login"
-                    : remedy);
+    return code == null
+        ? Optional.empty()
+        : forAuthentication(code)
+            .map(
+                remedy ->
+                    remedy
+                        + ". If spec.kafka.admin.authentication is set, the operator uses only that login")
+            .or(() -> forTls(code));
   }
 }

@@ -256,6 +256,8 @@ class PipelineReplaysTest extends ReplayScenario {
     run("id: r, action: fromTime, time: '1970-01-01T00:00:30Z', dryRun: true");
 
     assertThat(last().message()).isEqualTo("would process up to 20 records " + end);
+    assertThat(ReplayStatuses.of(List.of(last())).getFirst().losesState)
+        .isEqualTo(end.endsWith("is cleared"));
   }
 
   @Test

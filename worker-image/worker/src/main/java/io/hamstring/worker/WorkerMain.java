@@ -1,6 +1,7 @@
 package io.hamstring.worker;
 
 import io.hamstring.contract.BuildInfo;
+import io.hamstring.contract.names.LogMarkers;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.stage.internal.CallGuard;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -106,7 +108,11 @@ public final class WorkerMain implements Callable<Integer> {
           .run()
           .code();
     } catch (InvalidSettingsException invalid) {
-      LOG.error("the configuration is invalid: {}", invalid.getMessage(), invalid.getCause());
+      LOG.error(
+          MarkerFactory.getMarker(LogMarkers.INVALID_SETTINGS),
+          "the configuration is invalid: {}",
+          invalid.getMessage(),
+          invalid.getCause());
       pod.writeTerminationMessage(invalid);
       return ExitCode.MISCONFIGURED.code();
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.hamstring.stage.internal.CallGuard;
+import io.hamstring.contract.names.LogMarkers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,6 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
   private static final Pattern NON_USER_CLASS =
       Pattern.compile(
           "(io\\.hamstring|io\\.micrometer|org\\.apache\\.kafka|picocli|java|jdk|sun)\\.");
-  private static final String FAILED_START = "the configuration is invalid";
   private static final Pattern LINKAGE_ERROR =
       Pattern.compile(
           "java\\.lang\\.(NoSuchMethod|NoSuchField|AbstractMethod|IncompatibleClassChange|Verify)Error");
@@ -39,15 +38,18 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
       return;
     }
     var message = entry.path("formattedMessage").asText();
+    var marker = entry.path("markers").path(0).asText();
     boolean isOfUser = isOfUser(entry.path("loggerName"));
     if (entry.hasNonNull("throwable")) {
       showException(
           message,
           entry.get("throwable"),
-          isOfUser || message.startsWith("the record at") || message.startsWith(FAILED_START));
-    } else if (message.startsWith(FAILED_START)) {
+          isOfUser
+              || marker.equals(LogMarkers.RECORD_FAILED)
+              || marker.equals(LogMarkers.INVALID_SETTINGS));
+    } else if (marker.equals(LogMarkers.INVALID_SETTINGS)) {
       console.exception(List.of(message), List.of(message), log);
-    } else if (isOfUser || message.startsWith(CallGuard.MESSAGE_START)) {
+    } else if (isOfUser || marker.equals(LogMarkers.RESULT_LOST)) {
       console.line(entry.path("level").asText() + " " + message, log);
     }
   }

@@ -1,6 +1,6 @@
 package io.hamstring.cli.replay;
 
-import io.hamstring.operator.replay.ReplayEffect;
+import io.hamstring.operator.replay.Replay;
 import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.stage.VersionState;
 import java.util.List;
@@ -14,18 +14,12 @@ final class RequestWarnings {
   private static final Set<String> WITHOUT_TRIAL =
       Set.of(VersionState.FIRST.id(), VersionState.PROVEN.id());
 
-  private static final Set<ReplayRequest.Action> REWINDS =
-      Set.of(
-          ReplayRequest.Action.FROM_BEGINNING,
-          ReplayRequest.Action.FROM_TIME,
-          ReplayRequest.Action.FROM_OFFSETS);
-
   private RequestWarnings() {}
 
   static List<String> of(ReplayRequest dryRun, StageRequests current, List<String> inputs) {
     return Stream.of(
             consequence(dryRun),
-            lostState(current.statusOf(dryRun.id()).orElseThrow().message()),
+            lostState(current.statusOf(dryRun.id()).orElseThrow()),
             latestRows(dryRun, current),
             severalInputs(dryRun, inputs),
             unprovenVersion(current),
@@ -34,16 +28,17 @@ final class RequestWarnings {
         .toList();
   }
 
-  private static Optional<String> lostState(String effect) {
+  /** An older operator or CRD does not report the effect on state, so each rewind may lose it. */
+  private static Optional<String> lostState(Replay dryRun) {
     return Optional.of(
             "the stage permanently loses any state in the affected partitions, such as running"
                 + " totals; the state is rebuilt only from records at or after the new offsets")
-        .filter(warning -> ReplayEffect.losesState(effect));
+        .filter(_ -> dryRun.losesState().orElse(dryRun.action().isRewind()));
   }
 
   private static Optional<String> latestRows(ReplayRequest request, StageRequests current) {
     return current.resource().getSpec().stages.stream()
-        .filter(stage -> REWINDS.contains(request.action()) && current.stage().equals(stage.name))
+        .filter(stage -> request.action().isRewind() && current.stage().equals(stage.name))
         .filter(stage -> stage.lookupTables != null && !stage.lookupTables.isEmpty())
         .map(
             stage ->

@@ -198,7 +198,10 @@ final class PipelineRun implements AutoCloseable {
                 ? "the workers are not ready"
                 : "a replay request has not finished");
     progressDisplay.showStart(
-        cluster.age(), "workers " + pipelineMonitor.workers(), pipelineMonitor.conditions());
+        cluster.age(),
+        "workers " + pipelineMonitor.workers(),
+        pipelineMonitor.conditions(),
+        new WorkerWaits(cluster.client(), file.namespace()).hasFailedContainer());
   }
 
   private void followLogsAndRequests() throws RunFailedException {

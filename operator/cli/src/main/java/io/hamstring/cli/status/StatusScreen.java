@@ -10,6 +10,7 @@ import io.hamstring.api.v1alpha1.ReplayStatus;
 import io.hamstring.api.v1alpha1.StageProblem;
 import io.hamstring.api.v1alpha1.StageStatus;
 import io.hamstring.contract.PrintableText;
+import io.hamstring.operator.symptom.SymptomEvaluator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -349,7 +350,11 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
                 is("Progressing", "True") && is("Ready", "True")
                     || "Paused".equals(condition.reason);
             case "SpecValid" -> "SpecValidWithWarnings".equals(condition.reason);
-            case "Healthy" -> "NoSymptoms".equals(condition.reason) && message.contains("; ");
+            case "Healthy" ->
+                "NoSymptoms".equals(condition.reason)
+                    && listOf(status().conditions).stream()
+                        .anyMatch(
+                            other -> SymptomEvaluator.INPUT_NEVER_WRITTEN.equals(other.reason));
             default -> false;
           };
       if (isNotable) {

@@ -42,14 +42,18 @@ public final class ProgressDisplay {
     lastProblems = problems;
   }
 
-  /** Like {@link #show} while the workers start, when it is normal that they are not ready. */
-  public void showStart(Duration time, String figures, List<PipelineCondition> conditions) {
+  /**
+   * Like {@link #show} while the workers start, when it is normal that they are not ready unless a
+   * container has terminated.
+   */
+  public void showStart(
+      Duration time, String figures, List<PipelineCondition> conditions, boolean hasTerminated) {
     boolean isLate = time.compareTo(NORMAL_START) > 0;
     show(
         time,
         figures,
         conditions.stream()
-            .filter(c -> isLate || !c.type.equals("Ready") || c.message.contains("exit code"))
+            .filter(c -> isLate || hasTerminated || !c.type.equals("Ready"))
             .toList());
   }
 

@@ -59,6 +59,18 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
         .toList();
   }
 
+  /** Whether a container has exited with an error. */
+  public boolean hasFailedContainer() {
+    return pods()
+        .flatMap(WorkerWaits::containersOf)
+        .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
+        .anyMatch(
+            state ->
+                state != null
+                    && state.getTerminated() != null
+                    && state.getTerminated().getExitCode() != 0);
+  }
+
   /** A line for each container that keeps terminating. */
   public List<String> crashLoops() {
     return pods()

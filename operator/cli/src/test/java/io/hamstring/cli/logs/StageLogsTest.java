@@ -8,6 +8,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import io.hamstring.cli.kubelet.LocalPod;
+import io.hamstring.contract.names.LogMarkers;
 import io.hamstring.support.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.MarkerFactory;
 
 class StageLogsTest {
 
@@ -126,7 +128,10 @@ class StageLogsTest {
   void theReasonOfAFailedStartIsShownOnce() throws IOException {
     var message = "the configuration is invalid: config: greeting is missing";
 
-    append("worker-0.log", entry("io.hamstring.worker.WorkerMain", message, null).repeat(2));
+    append(
+        "worker-0.log",
+        entry("io.hamstring.worker.WorkerMain", message, null, LogMarkers.INVALID_SETTINGS)
+            .repeat(2));
 
     assertThat(shown).containsOnlyOnce("a | " + message);
   }
@@ -135,7 +140,9 @@ class StageLogsTest {
   void aClashOfLibrariesIsShownWithItsRemedy() throws IOException {
     var thrown = new IllegalStateException(new NoSuchMethodError("org.yaml.Parser.<init>()"));
 
-    append("worker-0.log", entry("io.hamstring.worker", "the record at 3 waits", thrown));
+    append(
+        "worker-0.log",
+        entry("io.hamstring.worker", "the record at 3 waits", thrown, LogMarkers.RECORD_FAILED));
 
     assertThat(String.join("\n", shown)).contains("org.yaml.Parser", "relocate");
   }
@@ -155,16 +162,19 @@ class StageLogsTest {
   void aLostResultOfAWorkerIsShownAndKept() throws IOException {
     var message = "the stage has lost a result: send was called late";
 
-    append("worker-0.log", entry("io.hamstring.worker.WorkerMain", message, null));
+    append(
+        "worker-0.log",
+        entry("io.hamstring.worker.WorkerMain", message, null, LogMarkers.RESULT_LOST));
 
     assertThat(shown).containsExactly("a | WARN " + message);
     assertThat(logs.lostResults()).containsExactly("stage a: " + message);
   }
 
-  private static String entry(String logger, String message, Throwable thrown) {
+  private static String entry(String logger, String message, Throwable thrown, String... markers) {
     var event =
         new LoggingEvent(
             "", new LoggerContext().getLogger(logger), Level.WARN, message, thrown, null);
+    Stream.of(markers).map(MarkerFactory::getMarker).forEach(event::addMarker);
     event.setMDCPropertyMap(Map.of());
     var encoder = new JsonEncoder();
     encoder.setWithSequenceNumber(false);

@@ -110,6 +110,20 @@ class StatusScreenTest {
   }
 
   @Test
+  void anInputThatWasNeverWrittenIsANote() {
+    var status =
+        """
+        status:
+          conditions:
+            - {type: Healthy, status: "True", reason: NoSymptoms, message: "fine; check lgos"}
+            - {type: InputWithoutOutput, status: "False", reason: %s, message: x}
+        """;
+
+    assertThat(screen(HEAD + status.formatted("InputNeverWritten"))).contains("check lgos");
+    assertThat(screen(HEAD + status.formatted("Other"))).doesNotContain("check lgos");
+  }
+
+  @Test
   void anInvalidEditIsOneProblemAndItsTextStaysText() {
     var screen =
         screen(

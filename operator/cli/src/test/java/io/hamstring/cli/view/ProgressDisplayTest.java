@@ -46,8 +46,8 @@ class ProgressDisplayTest {
   void workersThatAreNotReadyAreAProblemOnlyAfterALongStart() {
     var conditions = List.of(condition("Ready", "False", "starting"));
 
-    progressDisplay.showStart(Duration.ofSeconds(10), "workers 0/1", conditions);
-    progressDisplay.showStart(Duration.ofMinutes(4), "workers 0/1", conditions);
+    progressDisplay.showStart(Duration.ofSeconds(10), "workers 0/1", conditions, false);
+    progressDisplay.showStart(Duration.ofMinutes(4), "workers 0/1", conditions, false);
 
     assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
         .containsExactly("0:10 workers 0/1", "4:00 workers 0/1", "Ready=False: starting");
@@ -58,7 +58,8 @@ class ProgressDisplayTest {
     progressDisplay.showStart(
         Duration.ZERO,
         "workers 0/1",
-        List.of(condition("Ready", "False", "terminated with exit code 78")));
+        List.of(condition("Ready", "False", "terminated with exit code 78")),
+        true);
 
     assertThat(bytes.toString(StandardCharsets.UTF_8)).contains("exit code 78");
   }

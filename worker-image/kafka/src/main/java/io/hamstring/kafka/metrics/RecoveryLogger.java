@@ -1,6 +1,7 @@
 package io.hamstring.kafka.metrics;
 
 import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.names.LogMarkers;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.kafka.runtime.StackLog;
 import io.hamstring.recovery.context.WorkerEvent;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -72,6 +74,7 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
                       + " or events arrived late");
       case WorkerEvent.RecordFailed failed ->
           LOG.atWarn()
+              .addMarker(MarkerFactory.getMarker(LogMarkers.RECORD_FAILED))
               .setCause(failed.thrown())
               .log(
                   "the record at offset {} of {} failed and {}: {}{}",
@@ -102,7 +105,8 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
       case WorkerEvent.TableDropped dropped ->
           LOG.warn("reloading lookup table {} because {}", dropped.table(), dropped.reason());
       case WorkerEvent.TableProblem problem -> LOG.warn("{}", problem.detail());
-      case WorkerEvent.ResultLost lost -> LOG.error("{}", lost.message());
+      case WorkerEvent.ResultLost lost ->
+          LOG.error(MarkerFactory.getMarker(LogMarkers.RESULT_LOST), "{}", lost.message());
       case WorkerEvent.AssignmentChanged change ->
           LOG.info(
               "partitions {}: {}",
