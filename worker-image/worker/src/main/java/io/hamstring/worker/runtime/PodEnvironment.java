@@ -66,20 +66,12 @@ public record PodEnvironment(Map<String, String> variables) {
     try {
       return Feeder.parse(Files.readString(rolloutFile(Feeder.ENTRY)));
     } catch (NoSuchFileException missing) {
-      return expectsFeeders() ? Optional.empty() : Optional.of(List.of());
+      return variables.containsKey(WorkerPodConstants.ROLLOUT_DIR)
+          ? Optional.empty()
+          : Optional.of(List.of());
     } catch (IOException unreadable) {
       return Optional.empty();
     }
-  }
-
-  /**
-   * Whether the worker runs under an operator that lists feeders. Only a rollout ConfigMap that
-   * exists and has no report token proves the opposite, because both entries came with 0.8.0.
-   */
-  private boolean expectsFeeders() {
-    return variables.containsKey(WorkerPodConstants.ROLLOUT_DIR)
-        && !(Files.exists(rolloutFile(RolloutState.ACCEPTED))
-            && Files.notExists(rolloutFile(WorkerPodConstants.REPORT_TOKEN)));
   }
 
   private Path rolloutFile(String name) {

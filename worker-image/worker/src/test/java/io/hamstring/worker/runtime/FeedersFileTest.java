@@ -44,7 +44,6 @@ class FeedersFileTest {
     assertThat(feeders()).isEmpty();
 
     mount(RolloutState.ACCEPTED, "v1");
-    mount(WorkerPodConstants.REPORT_TOKEN, "token");
     assertThat(feeders()).isEmpty();
   }
 
@@ -65,10 +64,7 @@ class FeedersFileTest {
   }
 
   @Test
-  void thereAreNoneWithoutAnOperatorOrUnderOneThatListsNoFeeders() throws IOException {
+  void thereAreNoneWithoutAnOperator() {
     assertThat(new PodEnvironment(Map.of()).feeders()).contains(List.of());
-
-    mount(RolloutState.ACCEPTED, "v1");
-    assertThat(feeders()).contains(List.of());
   }
 }
