@@ -82,4 +82,9 @@ record DecodedRecord(
   public Optional<OriginalRecord> original() {
     return encoded.original();
   }
+
+  @Override
+  public InputRecord stored() {
+    return encoded.stored();
+  }
 }

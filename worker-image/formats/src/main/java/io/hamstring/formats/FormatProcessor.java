@@ -7,6 +7,7 @@ import io.hamstring.formats.schema.MismatchException;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
 import io.hamstring.stage.Destinations;
+import io.hamstring.stage.InputLog;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.LookupTables;
@@ -291,6 +292,11 @@ public class FormatProcessor<S> implements StageProcessor<S>, StageInitializer.A
         List<InputPosition> positions, Supplier<Map<Partition, Long>> highWatermarks)
         throws ProcessorUnavailableException {
       return storing.findTruncatedLogs(positions, highWatermarks);
+    }
+
+    @Override
+    public void useInputLog(InputLog log) {
+      storing.useInputLog(log);
     }
   }
 }

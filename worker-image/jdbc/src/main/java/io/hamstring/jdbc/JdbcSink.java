@@ -19,6 +19,7 @@ import io.hamstring.jdbc.transaction.TransactionProvider.Setup;
 import io.hamstring.jdbc.transaction.TransactionProviders;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
+import io.hamstring.stage.InputLog;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.LookupTables;
@@ -75,6 +76,7 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
   private final TransactionProvider.Source transactions;
   private final Map<PartitionKey, PartitionWriter> partitions = new ConcurrentHashMap<>();
   private volatile RecordObserver tracing = RecordObserver.NONE;
+  private volatile InputLog inputLog;
 
   private JdbcSink(
       DataSource dataSource,
@@ -267,6 +269,11 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
   }
 
   @Override
+  public void useInputLog(InputLog log) {
+    inputLog = log;
+  }
+
+  @Override
   public void prepare() throws ProcessorUnavailableException {
     try {
       new TableProvisioner(dataSource, tables, Dialect.CHECK_TIMEOUT).createMissing();
@@ -382,7 +389,8 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
                 writer::writeBatch,
                 ObservedWriter.takesSingleRecords(writer),
                 tables,
-                key));
+                key,
+                () -> Optional.ofNullable(inputLog)));
   }
 
   /**
@@ -406,9 +414,10 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
   }
 
   /**
-   * Checks for partitions whose log was truncated below the offset stored in the database. As a
-   * side effect, stores the end offset of each truncated log, which blocks new records until the
-   * user resets the partition's row in the offset table.
+   * Checks for partitions whose log was truncated below the offset stored in the database, or no
+   * longer contains the last applied record. As a side effect, stores the end offset of each
+   * truncated log, which blocks new records until the user resets the partition's row in the offset
+   * table.
    */
   @Override
   public Optional<String> findTruncatedLogs(
@@ -416,6 +425,13 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
       throws ProcessorUnavailableException {
     try {
       var truncations = new TruncationCheck(dataSource, tables).run(positions, highWatermarks);
+      // A mismatch comes first, because it shows that the stored log ends can include new records.
+      for (var position : positions) {
+        var mismatch = writerOf(position).findMismatch(position);
+        if (mismatch.isPresent()) {
+          return mismatch;
+        }
+      }
       return truncations.isEmpty()
           ? Optional.empty()
           : Optional.of(Truncation.describe(truncations));

@@ -212,7 +212,8 @@ public abstract class JdbcSinkContract {
     deliver(newSink().withTransactionPerRecord(), batch(position(0, 0), records));
 
     assertThat(booked()).containsExactly(0L, 2L, 5L);
-    assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
+    assertThat(database.rows("SELECT * FROM hamstring_rejections WHERE first_offset >= 0"))
+        .isEmpty();
   }
 
   @Test
@@ -362,7 +363,8 @@ public abstract class JdbcSinkContract {
 
     newSink().process(batch(afterDeadLetter(6, 6, 3), range(6, 7)), null);
     assertThat(
-            database.rows("SELECT topic_id, first_offset, last_offset FROM hamstring_rejections"))
+            database.rows(
+                "SELECT topic_id, first_offset, last_offset FROM hamstring_rejections WHERE first_offset >= 0"))
         .containsExactly("first-id:dead|2|2");
     assertThat(database.rows("SELECT last_rejection FROM hamstring_offsets")).containsExactly("-1");
   }
@@ -389,7 +391,8 @@ public abstract class JdbcSinkContract {
     }
     sink.process(batch(position(12, 11), range(12, 13)), null);
 
-    assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
+    assertThat(database.rows("SELECT * FROM hamstring_rejections WHERE first_offset >= 0"))
+        .isEmpty();
   }
 
   static Batch deadLetters(long committed, Payment... records) {

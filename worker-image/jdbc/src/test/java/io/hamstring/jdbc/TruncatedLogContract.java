@@ -7,8 +7,12 @@ import static io.hamstring.jdbc.Payment.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.hamstring.stage.InputLog;
+import io.hamstring.stage.InputLog.Committed;
+import io.hamstring.stage.InputLog.NoRecord;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputPosition.Rewind;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +105,8 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     deliver(newSink(), batch(position(3, 3), newLog(3, 8)));
 
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 103L, 104L, 105L, 106L, 107L);
-    assertThat(database.rows("SELECT * FROM hamstring_rejections")).isEmpty();
+    assertThat(database.rows("SELECT * FROM hamstring_rejections WHERE first_offset >= 0"))
+        .isEmpty();
   }
 
   @Test
@@ -246,7 +251,9 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     deliver(sink, batch(position(3, 3), List.of(Payment.of(3, "-1").inEpoch(1))));
     assertThat(sink.findLostDeliveries(List.of(afterDeadLetter(4, 3, 4)))).isEmpty();
 
-    assertThat(database.rows("SELECT first_offset FROM hamstring_rejections")).containsExactly("3");
+    assertThat(
+            database.rows("SELECT first_offset FROM hamstring_rejections WHERE first_offset >= 0"))
+        .containsExactly("3");
   }
 
   @Test
@@ -273,5 +280,159 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     assertThat(compare(sink, position(3, 3), 6)).isEmpty();
     assertThat(delivered(deliver(sink, batch(position(3, 3), range(3, 6))))).hasSize(3);
     assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+  }
+
+  private static final String REPLACED =
+      "offset 5 of payments-0 no longer contains the record that was applied";
+
+  /** A log with this entry at every offset, which counts its reads. */
+  private static final class FixedLog implements InputLog {
+
+    private Entry entry;
+    private int reads;
+
+    FixedLog(Entry entry) {
+      this.entry = entry;
+    }
+
+    @Override
+    public Entry read(Partition partition, long offset) {
+      assertThat(offset).isEqualTo(5);
+      reads++;
+      return entry;
+    }
+
+    @Override
+    public List<Backlog> backlogOfNewGroup() {
+      throw new AssertionError("the library does not check new groups");
+    }
+  }
+
+  private JdbcSink reading(InputLog log) throws ProcessorUnavailableException {
+    var sink = newSink();
+    sink.useInputLog(log);
+    return sink;
+  }
+
+  @ParameterizedTest(name = "batches of {0}")
+  @ValueSource(ints = {1, 7})
+  void newRecordsThatHavePassedTheRowWaitUntilItIsSet(int size) throws Exception {
+    sinkAtSix();
+    var sink = reading(new FixedLog(new Committed(Payment.of(5, "105"))));
+
+    assertWaits(
+        sink,
+        batch(position(1, 1), newLog(1, 1 + size)),
+        REPLACED,
+        "backup.md#set-sql-offsets-if-producers-started-first");
+    assertThat(compare(sink, position(1, 1), 8).orElseThrow()).contains(REPLACED);
+
+    resetToThree();
+    assertThat(compare(sink, position(1, 1), 8)).isEmpty();
+    deliver(sink, batch(position(1, 1), newLog(1, 8)));
+    deliver(newSink(), batch(position(1, 1), newLog(1, 8)));
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 103L, 104L, 105L, 106L, 107L);
+  }
+
+  @Test
+  void everyWayToAdvanceTheRowStoresAFingerprint() throws Exception {
+    var sink = newSink().withTransactionPerRecord();
+    for (long offset : List.of(0L, 1L, 3L, 5L, 6L)) {
+      deliver(sink, batch(position(0, 0), range(offset, offset + 1)));
+
+      assertWaits(
+          newSink(),
+          batch(position(0, 0), List.of(Payment.of(offset, "100"))),
+          "no longer contains");
+    }
+  }
+
+  @Test
+  void aDeadLetterAfterTheLastAppliedRecordKeepsItsFingerprint() throws Exception {
+    sinkAtSix().findLostDeliveries(List.of(afterDeadLetter(7, 6, 7)));
+    assertThat(database.rows("SELECT next_offset FROM hamstring_offsets")).containsExactly("7");
+
+    assertWaits(newSink(), batch(position(3, 3), newLog(3, 8)), REPLACED);
+  }
+
+  @Test
+  void aDeadLetterAfterTheUsersStatementRevivesNoFingerprint() throws Exception {
+    sinkAtSix();
+    resetToThree();
+    newSink().findLostDeliveries(List.of(afterDeadLetter(6, 3, 6)));
+
+    var afterCrash = deliver(newSink(), batch(position(3, 3), newLog(3, 7)));
+
+    assertThat(rejected(afterCrash)).containsExactly(3L, 4L, 5L);
+  }
+
+  @Test
+  void anOffsetThatNeverHadACommittedRecordIsAMismatch() throws Exception {
+    sinkAtSix();
+    var sink = reading(new FixedLog(NoRecord.NEVER_COMMITTED));
+
+    assertWaits(sink, batch(position(3, 3), newLog(3, 5)), REPLACED);
+  }
+
+  @ParameterizedTest(name = "the record is compacted: {0}")
+  @ValueSource(booleans = {true, false})
+  void aRepetitionReadsTheLastAppliedRecordOnce(boolean isRemoved) throws Exception {
+    sinkAtSix();
+    var log = new FixedLog(isRemoved ? NoRecord.REMOVED : new Committed(Payment.of(5, "5")));
+    var sink = reading(log);
+
+    assertThat(delivered(deliver(sink, batch(position(1, 1), range(1, 3))))).hasSize(2);
+    assertThat(delivered(deliver(sink, batch(position(1, 1), range(3, 5))))).hasSize(2);
+    deliver(sink, batch(position(5, 5), range(6, 7)));
+
+    assertThat(log.reads).isOne();
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
+  }
+
+  @Test
+  void aWorkerThatHasOutlivedTheRestoreComparesAgain() throws Exception {
+    sinkAtSix();
+    var log = new FixedLog(new Committed(Payment.of(5, "5")));
+    var sink = reading(log);
+    deliver(sink, batch(position(3, 3), range(3, 5)));
+
+    log.entry = new Committed(Payment.of(5, "105"));
+
+    assertWaits(sink, batch(position(3, 3), newLog(3, 5)), REPLACED);
+  }
+
+  /** Release 0.8.0 advances the row, and neither reads nor changes the fingerprint. */
+  @Test
+  void aFingerprintNoLongerCountsAfterAnEarlierReleaseHasWritten() throws Exception {
+    sinkAtSix();
+    database.execute("UPDATE hamstring_offsets SET next_offset = 7");
+    var log = new FixedLog(NoRecord.NEVER_COMMITTED);
+
+    assertThat(delivered(deliver(reading(log), batch(position(3, 3), newLog(3, 8))))).hasSize(5);
+
+    assertThat(log.reads).isZero();
+    assertThat(booked()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 107L);
+  }
+
+  @Test
+  void aDeletedFingerprintIsStoredAgain() throws Exception {
+    var sink = newSink();
+    deliver(sink, batch(position(0, 0), range(0, 3)));
+    database.execute("DELETE FROM hamstring_rejections");
+
+    deliver(sink, batch(position(3, 3), range(3, 6)));
+
+    assertThat(booked()).hasSize(6);
+    assertWaits(newSink(), batch(position(3, 3), newLog(3, 6)), REPLACED);
+  }
+
+  /** Earlier releases read only the keys without a suffix, and those with :dead and :gone. */
+  @Test
+  void theFingerprintKeepsItsStoredFormat() throws Exception {
+    sinkAtSix();
+
+    assertThat(database.rows("SELECT * FROM hamstring_rejections"))
+        .containsExactly(
+            "balances|first-id:last|0|-1|5|the last applied record is 5 with the hash 70c778c6b7336d26a6ccdf800e1d077f");
   }
 }

@@ -93,6 +93,7 @@ class ArchitectureTest {
                   belongTo(
                       "KafkaClientFactory",
                       "AdminClients",
+                      "KafkaInputLog",
                       "KafkaOffsetReader",
                       "OffsetSnapshotReader",
                       "InputTopicDescriber",

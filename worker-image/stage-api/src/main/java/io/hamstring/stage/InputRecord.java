@@ -135,4 +135,12 @@ public interface InputRecord {
   default Optional<OriginalRecord> original() {
     return Optional.empty();
   }
+
+  /**
+   * The record as Kafka stores it at this offset: before it was decoded with a schema registry, and
+   * before a dead letter was turned back into the record that failed.
+   */
+  default InputRecord stored() {
+    return this;
+  }
 }

@@ -65,4 +65,11 @@ public interface OffsetStoringProcessor extends StageProcessor<Void> {
       throws ProcessorUnavailableException {
     return Optional.empty();
   }
+
+  /**
+   * Gives the stage access to its input topics. The worker calls this method before {@link
+   * #prepare}, and again whenever it replaces its Kafka clients. The default implementation does
+   * nothing.
+   */
+  default void useInputLog(InputLog log) {}
 }

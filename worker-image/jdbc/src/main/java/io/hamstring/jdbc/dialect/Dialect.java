@@ -13,8 +13,10 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -120,6 +122,17 @@ public enum Dialect {
     @Override
     public boolean canStore(String text) {
       return text.indexOf(0) < 0;
+    }
+
+    @Override
+    public boolean hasUpdatesInWith() {
+      return true;
+    }
+
+    @Override
+    public Optional<String> onDuplicateKey(String key, List<String> columns) {
+      return Optional.of(
+          " ON CONFLICT (" + key + ") DO UPDATE SET " + assignments("%s = excluded.%1$s", columns));
     }
 
     /**
@@ -252,6 +265,12 @@ public enum Dialect {
     @Override
     public String exactCollation(String table) {
       return MySqlStatements.repair(table);
+    }
+
+    /** Unlike an UPDATE of a missing row, this takes no gap lock that blocks other partitions. */
+    @Override
+    public Optional<String> onDuplicateKey(String key, List<String> columns) {
+      return Optional.of(" ON DUPLICATE KEY UPDATE " + assignments("%s = VALUES(%1$s)", columns));
     }
 
     @Override
@@ -404,6 +423,22 @@ public enum Dialect {
   /** The suffix for the CREATE TABLE statements of the sink's tables. */
   public String tableOptions() {
     return "";
+  }
+
+  /** Whether a statement can begin with {@code WITH name AS (UPDATE … RETURNING …)}. */
+  public boolean hasUpdatesInWith() {
+    return false;
+  }
+
+  /** The suffix that makes an INSERT update these columns of an existing row, if there is one. */
+  public Optional<String> onDuplicateKey(String key, List<String> columns) {
+    return Optional.empty();
+  }
+
+  private static String assignments(String format, List<String> columns) {
+    return columns.stream()
+        .map(column -> format.formatted(column))
+        .collect(Collectors.joining(", "));
   }
 
   /** A condition that compares a text column with a parameter, whatever the column's collation. */

@@ -6,7 +6,9 @@ import io.hamstring.jdbc.offsets.SinkTables.Definition;
 import io.hamstring.stage.InputRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The statements for the table with one {@link StoredOffset} for each partition. */
 public record OffsetTable(String prefix) {
@@ -120,5 +122,24 @@ public record OffsetTable(String prefix) {
         from,
         to.rewindNumber(),
         key.group());
+  }
+
+  /** A partition's row with its key. */
+  public record Progress(PartitionKey key, long nextOffset) {}
+
+  /** The rows of this group, and those of all groups for topics with these names. */
+  public List<Progress> progressOf(Connection connection, String group, List<String> topics)
+      throws SQLException {
+    var sql =
+        "SELECT %s, next_offset FROM %s WHERE group_id = ?%s"
+            .formatted(PartitionKey.COLUMNS, name(), " OR topic = ?".repeat(topics.size()));
+    return new BoundStatement(
+            sql, Stream.<Object>concat(Stream.of(group), topics.stream()).toList())
+        .query(
+            connection,
+            row ->
+                new Progress(
+                    new PartitionKey(row.getString(1), row.getString(2), row.getInt(3)),
+                    row.getLong(4)));
   }
 }

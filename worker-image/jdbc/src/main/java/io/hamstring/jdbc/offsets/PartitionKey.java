@@ -36,6 +36,11 @@ public record PartitionKey(String group, String topicId, int number) {
     return new PartitionKey(group, topicId + ":gone", number);
   }
 
+  /** The key for the {@link Fingerprint} of the last applied record. */
+  PartitionKey lastRecord() {
+    return new PartitionKey(group, topicId + ":last", number);
+  }
+
   /**
    * The name of the partition's lock. It must not change, because workers of different releases
    * must use the same name.

@@ -4,6 +4,8 @@ import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.jdbc.dialect.Dialect;
 import io.hamstring.jdbc.dialect.SqlFailures;
 import io.hamstring.jdbc.dialect.SqlMessages;
+import io.hamstring.jdbc.offsets.Fingerprint;
+import io.hamstring.jdbc.offsets.Fingerprints;
 import io.hamstring.jdbc.offsets.Gap;
 import io.hamstring.jdbc.offsets.PartitionKey;
 import io.hamstring.jdbc.offsets.Rejection;
@@ -15,6 +17,7 @@ import io.hamstring.jdbc.offsets.UnappliedOffsets;
 import io.hamstring.jdbc.transaction.EndedTransactionException;
 import io.hamstring.jdbc.transaction.Transaction;
 import io.hamstring.stage.Batch;
+import io.hamstring.stage.InputLog;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.PartialResult;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,9 @@ import org.slf4j.LoggerFactory;
  * <p>Each transaction begins with a single update that succeeds only if the row is at the batch's
  * first offset. One statement is used because each extra round trip costs about a tenth of the
  * throughput.
+ *
+ * <p>The same transaction stores a {@link Fingerprint} of its last record. Records are skipped as
+ * already applied only after a {@link FingerprintCheck}.
  *
  * <p>If the row is behind the batch, the offsets in between are stored as rejected, because the
  * worker may have dead-lettered or skipped a record there. If the worker dies before the dead
@@ -58,6 +65,8 @@ public final class PartitionWriter {
   private final SinkTables tables;
   private final PartitionKey key;
   private final UnappliedOffsets unapplied;
+  private final Fingerprints fingerprints;
+  private final FingerprintCheck check;
 
   /**
    * The progress that this process has committed to the database. Kafka's offset catches up only
@@ -90,13 +99,16 @@ public final class PartitionWriter {
       BatchWriter writer,
       boolean takesSingleRecords,
       SinkTables tables,
-      PartitionKey key) {
+      PartitionKey key,
+      Supplier<Optional<InputLog>> log) {
     this.transactions = transactions;
     this.writer = writer;
     this.takesSingleRecords = takesSingleRecords;
     this.tables = tables;
     this.key = key;
     this.unapplied = new UnappliedOffsets(tables, key);
+    this.fingerprints = new Fingerprints(tables, key);
+    this.check = new FingerprintCheck(log);
   }
 
   /**
@@ -132,8 +144,36 @@ public final class PartitionWriter {
       size = size.after(attempt.applied, System.nanoTime() - startedAt);
       written = new Written(attempt.position.rewind().number(), last(attempt.taken()).offset() + 1);
       unapplied.passed(written.nextOffset());
+      check.passed(written.nextOffset());
+    } else if (attempt.toCompare != null) {
+      check.compareWithLog(
+          attempt.position, attempt.toCompare, attempt.records.getFirst().offset());
     }
     return delivery;
+  }
+
+  /** Describes why the partition is blocked, if a fingerprint that still counts did not match. */
+  public Optional<String> findMismatch(InputPosition position) throws SQLException {
+    var mismatch = check.mismatch();
+    if (mismatch.isEmpty()) {
+      return Optional.empty();
+    }
+    return transactions
+        .withoutFramework(
+            transaction -> {
+              var connection = transaction.connection();
+              var row =
+                  tables
+                      .offsets()
+                      .read(connection, key)
+                      .map(read -> read.after(position.rewind()))
+                      .filter(read -> read.nextOffset() > position.committedOffset());
+              return row.isEmpty()
+                  ? Optional.<Fingerprint>empty()
+                  : fingerprints.find(connection, row.get());
+            })
+        .filter(mismatch.get()::equals)
+        .map(stored -> FingerprintCheck.describe(position, stored));
   }
 
   /** Translates the failure of an attempt to an exception of the stage API. */
@@ -179,6 +219,7 @@ public final class PartitionWriter {
     if (row.nextOffset() < end) {
       long lastRejection = unapplied.passOver(connection, position, row, end);
       tables.offsets().update(connection, key, row.at(end, lastRejection));
+      fingerprints.follow(connection, row, end);
       unapplied.passed(end);
     }
   }
@@ -217,6 +258,7 @@ public final class PartitionWriter {
                 unapplied.passOver(connection, position, from, first);
                 tables.rejections().add(connection, key, stored);
                 tables.offsets().update(connection, key, passed.at(end, stored.lastOffset()));
+                fingerprints.follow(connection, row, end);
                 return stored;
               });
     } catch (SQLException | ProcessorUnavailableException failure) {
@@ -286,12 +328,17 @@ public final class PartitionWriter {
 
     /**
      * The number of leading records that this transaction covers; 0 if it only moves the offset row
-     * back after a log truncation.
+     * back after a log truncation, or only finds {@link #toCompare}.
      */
     private int end;
 
     private int applied;
     private Postponed postponed;
+
+    /**
+     * The stored fingerprint, if its record must be read from Kafka before any record is skipped.
+     */
+    private Fingerprint toCompare;
 
     /** Whether a record can be at fault for a failure. */
     private boolean mayBlameRecord;
@@ -332,7 +379,8 @@ public final class PartitionWriter {
       // advances it.
       var advance = tables.offsets().advance(transaction.dialect(), key, first, next);
       try {
-        if (transaction.dialect().claim(transaction.session(), key.lockName(), advance) != 1) {
+        if (!fingerprints.claim(
+            transaction.dialect(), transaction.session(), advance, Fingerprint.of(last(taken())))) {
           var row = lockOrAddRow(transaction);
           if (row.hasPassed(records.get(0))) {
             return repeatOutcomes(transaction.connection(), row);
@@ -369,6 +417,16 @@ public final class PartitionWriter {
     private Delivery repeatOutcomes(Connection connection, StoredOffset row)
         throws SQLException, ProcessorUnavailableException {
       long logEnd = requireBelowTruncation(connection, row);
+      // A stored truncation already shows where the new records begin.
+      var stored =
+          logEnd == Long.MAX_VALUE
+              ? fingerprints.find(connection, row)
+              : Optional.<Fingerprint>empty();
+      if (stored.isPresent() && !check.compare(position, stored.get(), records)) {
+        toCompare = stored.get();
+        end = 0;
+        return new Delivery(List.of(), leftOut);
+      }
       end =
           (int)
               records.stream()
@@ -434,6 +492,7 @@ public final class PartitionWriter {
         postponed = new Postponed(row, offset);
       }
       tables.offsets().update(connection, key, row.passing(last(taken()), lastRejection));
+      fingerprints.store(connection, Fingerprint.of(last(taken())));
     }
 
     private void applyAndPassOver(Transaction transaction, BatchWriter target) throws Exception {
@@ -490,6 +549,7 @@ public final class PartitionWriter {
       if (applied < due.size()) {
         end = applied;
         tables.offsets().endAfter(transaction.connection(), key, last(taken()));
+        fingerprints.store(transaction.connection(), Fingerprint.of(last(taken())));
       }
     }
 

@@ -1,14 +1,17 @@
 package io.hamstring.jdbc.stage;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.jdbc.JdbcBatchWriter;
 import io.hamstring.jdbc.JdbcSink;
 import io.hamstring.jdbc.dialect.Dialect;
 import io.hamstring.jdbc.dialect.SqlFailures;
+import io.hamstring.jdbc.offsets.SinkTables;
 import io.hamstring.jdbc.transaction.Transaction;
 import io.hamstring.jdbc.transaction.TransactionProviders;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.DeliveryGap;
+import io.hamstring.stage.InputLog;
 import io.hamstring.stage.InputPosition;
 import io.hamstring.stage.LookupTables;
 import io.hamstring.stage.OffsetStoringProcessor;
@@ -35,10 +38,14 @@ final class SqlStage implements OffsetStoringProcessor, StageInitializer.Adapter
   private final HikariDataSource pool;
   private final JdbcBatchWriter writer;
   private final JdbcSink sink;
+  private final NewGroupGuard newGroup;
+  private volatile InputLog inputLog;
 
-  SqlStage(SqlStageSettings settings, HikariDataSource pool, JdbcBatchWriter writer) {
+  SqlStage(Stage stage, SqlStageSettings settings, HikariDataSource pool, JdbcBatchWriter writer) {
     this.pool = pool;
     this.writer = writer;
+    this.newGroup =
+        new NewGroupGuard(stage, pool, SinkTables.named(settings.tablePrefix()).offsets());
     this.sink =
         JdbcSink.ofBatches(pool, writer)
             .withSeparateDataSource()
@@ -64,18 +71,25 @@ final class SqlStage implements OffsetStoringProcessor, StageInitializer.Adapter
 
   /**
    * Creates the sink's tables if they are missing. Also validates the configured statement, so that
-   * an error is reported before the first record arrives.
+   * an error is reported before the first record arrives, and runs the {@link NewGroupGuard}.
    */
   @Override
   public void prepare() throws ProcessorUnavailableException {
     sink.prepare();
-    if (writer instanceof StatementWriter statement) {
-      try {
+    try {
+      if (writer instanceof StatementWriter statement) {
         Transaction.run(pool, Dialect.CHECK_TIMEOUT, statement::countParameters);
-      } catch (SQLException failure) {
-        throw SqlFailures.unavailable(failure);
       }
+      newGroup.check(inputLog);
+    } catch (SQLException failure) {
+      throw SqlFailures.unavailable(failure);
     }
+  }
+
+  @Override
+  public void useInputLog(InputLog log) {
+    inputLog = log;
+    sink.useInputLog(log);
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class SqlStageProvider implements ExtensibleStageProvider {
     }
     var settings = SqlStageSettings.of(stage);
     var pool = new ConnectionPool(settings, environment.secretsFolder()).open(stage);
-    return new SqlStage(settings, pool, writer);
+    return new SqlStage(stage, settings, pool, writer);
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.hamstring.kafka.consumer.BoundedConsumer;
 import io.hamstring.kafka.consumer.FetchCrashes;
 import io.hamstring.kafka.consumer.InputTopicIds;
 import io.hamstring.kafka.consumer.KafkaGroupConsumer;
+import io.hamstring.kafka.consumer.KafkaInputLog;
 import io.hamstring.kafka.consumer.OffsetSnapshotReader;
 import io.hamstring.kafka.leader.CurrentLogEndReader;
 import io.hamstring.kafka.leader.LeaderProbe;
@@ -48,7 +49,9 @@ import io.hamstring.recovery.client.ProducerClient;
 import io.hamstring.recovery.client.RebalanceListener;
 import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.lookup.TableStores;
+import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.StageProcessor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.binder.kafka.KafkaClientMetrics;
@@ -318,6 +321,17 @@ public class KafkaClientFactory implements ClientFactory {
         () -> clientProperties.changelogConsumer(),
         currentLogEnds,
         createsChangelogs);
+  }
+
+  /** Lets a stage that stores its own offsets read its input. Does not connect to Kafka. */
+  public final void offerInputLog(StageProcessor<?> processor) {
+    if (processor instanceof OffsetStoringProcessor storing) {
+      storing.useInputLog(
+          new KafkaInputLog(
+              settings,
+              () -> clientProperties.changelogConsumer(),
+              () -> clientProperties.admin()));
+    }
   }
 
   /** A client for the stages that feed the lookup tables. Does not connect to Kafka. */

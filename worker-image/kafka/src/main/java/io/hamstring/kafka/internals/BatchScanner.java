@@ -69,6 +69,20 @@ public final class BatchScanner {
     return Optional.empty();
   }
 
+  /**
+   * Whether the offset belongs to a transaction marker or an aborted record. A consumer cannot tell
+   * these from a record that compaction has removed.
+   */
+  public boolean isUncommitted(Partition partition, long offset) {
+    var response = fetch(partition, offset);
+    var batches = ((MemoryRecords) response.records()).batches().iterator();
+    if (!batches.hasNext()) {
+      return false;
+    }
+    var batch = batches.next();
+    return batch.baseOffset() <= offset && new AbortedTransactions(response).hidesRecordsOf(batch);
+  }
+
   private FetchResponseData.PartitionData fetch(Partition partition, long offset) {
     var wanted =
         new FetchRequestData.FetchPartition()

@@ -30,6 +30,7 @@ final class LibraryClientFactory extends KafkaClientFactory {
     this.processor = processor;
     this.beforeJoin = beforeJoin;
     fenceDepartedInstances();
+    offerInputLog(processor);
   }
 
   @Override

@@ -109,4 +109,9 @@ record ReplayedRecord(
   public byte[] value() {
     return deadLetter.value();
   }
+
+  @Override
+  public InputRecord stored() {
+    return deadLetter.stored();
+  }
 }

@@ -80,6 +80,7 @@ public record WorkerProcess(
               secrets,
               registry,
               pod::writeTerminationMessage);
+      clientFactory.offerInputLog(processor);
       var cluster =
           new StageClientFactory(
               clusterDecorator.apply(clientFactory), processor, monitoringTopics, deadLetters);

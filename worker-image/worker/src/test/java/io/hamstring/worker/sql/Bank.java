@@ -10,6 +10,7 @@ import io.hamstring.broker.DatabaseServer;
 import io.hamstring.broker.PostgresServer;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import io.hamstring.contract.settings.WorkerSettings.OnPoison;
 import io.hamstring.contract.settings.WorkerSettingsBuilder;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
@@ -100,6 +102,17 @@ record Bank(
   TestWorkerProcess worker(
       String pod, Path folder, String className, Map<String, Object> more, String url)
       throws IOException {
+    return worker(pod, folder, className, more, url, UnaryOperator.identity());
+  }
+
+  TestWorkerProcess worker(
+      String pod,
+      Path folder,
+      String className,
+      Map<String, Object> more,
+      String url,
+      UnaryOperator<WorkerSettings> change)
+      throws IOException {
     var secrets = Files.createDirectories(folder.resolve("secrets"));
     Files.writeString(secrets.resolve("password"), PASSWORD);
     var config = new HashMap<>(more);
@@ -128,7 +141,7 @@ record Bank(
             .bootstrapServers(kafka.broker().bootstrapServers())
             .groupProtocol(GroupProtocol.CLASSIC)
             .build();
-    return TestWorkerProcess.of(pod, folder, settings)
+    return TestWorkerProcess.of(pod, folder, change.apply(settings))
         .withVariable(WorkerPodConstants.SECRETS_DIR, secrets.toAbsolutePath().toString());
   }
 

@@ -60,7 +60,7 @@ class PostgresKafkaRestoreTest {
         patiently().until(() -> processor.report().recovery().detail().contains("ahead of Kafka"));
         assertThat(bank.balance(0)).isEqualTo(5 + 40);
 
-        server.query(bank.name(), statementOfManual());
+        server.query(bank.name(), statementOfManual("UPDATE hamstring_offsets"));
 
         bank.awaitCommitted(22);
         patiently().until(() -> processor.report().diagnostics().problems().isEmpty());
@@ -70,11 +70,69 @@ class PostgresKafkaRestoreTest {
     }
   }
 
+  /**
+   * The last applied records are at offset 8. The new history has a record there in partition 0,
+   * and a transaction marker in partition 1.
+   */
+  @Test
+  void newRecordsThatHavePassedTheRowsWaitForTheSearchByTime() throws Exception {
+    try (var server = Bank.startPostgres();
+        var kafka = TestKafka.start(folder.resolve("kafka"))) {
+      bank = Bank.open(kafka, server, 2);
+      var snapshot = folder.resolve("snapshot");
+      pay(5, 1);
+      try (var _ = start()) {
+        bank.awaitCommitted(10);
+        takeSnapshot(kafka.broker(), snapshot);
+        pay(4, 10);
+        bank.awaitCommitted(18);
+      }
+      restore(kafka.broker(), snapshot);
+      long restoredAt = System.currentTimeMillis();
+      kafka.write(
+          bank.payments(), 0, Collections.nCopies(6, payment(0, 100)).toArray(String[]::new));
+      kafka.writeInSeparateTransactions(
+          bank.payments(), 1, payment(1, 200), payment(1, 200), payment(1, 200));
+
+      try (var processor = start()) {
+        for (int partition = 0; partition < 2; partition++) {
+          var blocked =
+              "offset 8 of %s-%d no longer contains".formatted(bank.payments(), partition);
+          patiently()
+              .untilAsserted(() -> assertThat(ahead(processor).orElse("")).contains(blocked));
+          assertThat(bank.balance(partition)).isEqualTo(5 + 40);
+
+          server.query(bank.name(), statementForRow(partition, restoredAt));
+        }
+
+        patiently().until(() -> bank.balance(0) + bank.balance(1) >= 2 * (5 + 40 + 600));
+        patiently().until(() -> ahead(processor).isEmpty());
+      }
+      assertThat(bank.balance(0)).isEqualTo(5 + 40 + 600);
+      assertThat(bank.balance(1)).isEqualTo(5 + 40 + 600);
+    }
+  }
+
+  private String statementForRow(int partition, long restoredAt) throws IOException {
+    long firstNew =
+        bank.kafka().records(bank.payments()).stream()
+            .filter(record -> record.partition() == partition && record.timestamp() >= restoredAt)
+            .findFirst()
+            .orElseThrow()
+            .offset();
+    return statementOfManual("UPDATE hamstring_offsets SET next_offset = 420")
+        .replace("= 420", "= " + firstNew)
+        .replace("= 840", "= 9")
+        .replace("'payments'", "'" + bank.payments() + "'")
+        .replace("partition_number = 0", "partition_number = " + partition);
+  }
+
   private ExactlyOnceProcessor start() throws IOException {
     return ExactlyOnceProcessor.builder(bank.kafka().broker().bootstrapServers(), bank.name())
         .from(bank.payments())
         .stateFolder(folder.resolve("state"))
-        .startBatches(JdbcSink.ofRecords(bank.dataSource(), new SqlReplaysTest.Book()));
+        .startBatches(
+            JdbcSink.ofRecords(bank.dataSource(), new SqlReplaysTest.Book()).withBatchSize(2));
   }
 
   /** Pays into both accounts. A new producer has no sequence numbers that Kafka has forgotten. */
@@ -110,9 +168,9 @@ class PostgresKafkaRestoreTest {
     broker.start();
   }
 
-  private String statementOfManual() throws IOException {
+  private String statementOfManual(String beginning) throws IOException {
     var manual = Files.readString(Path.of("../../operator/docs/backup.md"));
-    int start = manual.indexOf("UPDATE hamstring_offsets");
+    int start = manual.indexOf(beginning);
     return manual
         .substring(start, manual.indexOf(';', start))
         .replace("hamstring_default_bank_balances", bank.name());
