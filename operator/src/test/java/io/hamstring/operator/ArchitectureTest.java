@@ -33,6 +33,7 @@ class ArchitectureTest {
     OPERATOR + ".desired",
     OPERATOR + ".stage",
     OPERATOR + ".telemetry",
+    OPERATOR + ".message",
     OPERATOR + ".symptom",
     OPERATOR + ".condition",
     OPERATOR + ".autoscaler",
@@ -73,7 +74,7 @@ class ArchitectureTest {
           .layer("gateways")
           .definedBy(packages("resources", "kafka", "polling", "runtime"))
           .layer("model")
-          .definedBy(packages("spec", "desired", "telemetry"))
+          .definedBy(packages("spec", "desired", "telemetry", "message"))
           .whereLayer("reporting")
           .mayOnlyAccessLayers("features", "gateways", "model")
           .whereLayer("features")
@@ -90,16 +91,16 @@ class ArchitectureTest {
   static final ArchRule featuresStandSideBySide =
       PackageDependencies.in(OPERATOR)
           .allow("validation", "spec", "telemetry", "resources", "runtime")
-          .allow("stage", "spec", "desired", "telemetry")
+          .allow("stage", "spec", "desired", "telemetry", "message")
           .allow("stage.runtime", "stage", "spec", "desired", "telemetry", "resources")
-          .allow("replay", "spec", "desired", "telemetry")
+          .allow("replay", "spec", "desired", "telemetry", "message")
           .allow("replay.runtime", "replay", "spec", "telemetry", "kafka", "resources")
           .allow("continuity", "spec", "telemetry")
           .allow("continuity.runtime", "continuity", "spec", "telemetry", "kafka")
           .allow("autoscaler", "spec", "telemetry")
           .allow("autoscaler.runtime", "autoscaler", "spec", "resources")
-          .allow("symptom", "spec", "telemetry")
-          .allow("condition", "symptom", "spec", "telemetry")
+          .allow("symptom", "spec", "telemetry", "message")
+          .allow("condition", "symptom", "spec", "desired", "telemetry", "message")
           .allow("fencing", "spec", "telemetry")
           .allow(
               "fencing.runtime",

@@ -17,13 +17,13 @@ import static io.hamstring.operator.symptom.ConditionStatus.TRUE;
 import static io.hamstring.operator.symptom.ConditionStatus.UNKNOWN;
 
 import io.hamstring.operator.condition.PipelineObservation.Activity;
+import io.hamstring.operator.desired.StagePhase;
+import io.hamstring.operator.message.Runbook;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomCauses;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
-import io.hamstring.operator.telemetry.Runbook;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.hamstring.operator.condition;
 
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.symptom.Message;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.ProblemReason;
 import io.hamstring.operator.symptom.SymptomType;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.hamstring.operator.resources;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.StartProblem;
 import io.hamstring.operator.telemetry.WorkerPod;

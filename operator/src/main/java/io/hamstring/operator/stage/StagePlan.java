@@ -2,8 +2,8 @@ package io.hamstring.operator.stage;
 
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.operator.desired.Replicas;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.desired.Strategy;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageRollout;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.operator.desired.Replicas;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.stage.RolloutHistory.Failure;
 import io.hamstring.operator.telemetry.LiveStage;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StartProblem;
 import java.time.Instant;
 import java.util.Optional;

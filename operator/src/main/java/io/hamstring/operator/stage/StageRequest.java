@@ -1,7 +1,7 @@
 package io.hamstring.operator.stage;
 
 import io.hamstring.operator.spec.PipelineAnnotations;
-import io.hamstring.operator.telemetry.Wiring;
+import io.hamstring.operator.spec.Wiring;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;

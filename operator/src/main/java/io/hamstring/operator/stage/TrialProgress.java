@@ -4,7 +4,7 @@ import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.operator.telemetry.StagePhase;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.operator.telemetry.StartProblem;

@@ -1,11 +1,11 @@
 package io.hamstring.operator.status;
 
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.symptom.RolloutEvidence;
 import io.hamstring.operator.symptom.RolloutEvidence.Edit;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageRollout;
 import java.time.Duration;
 import java.time.Instant;

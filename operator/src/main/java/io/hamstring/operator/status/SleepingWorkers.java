@@ -2,9 +2,9 @@ package io.hamstring.operator.status;
 
 import io.hamstring.operator.autoscaler.ScalingDecision;
 import io.hamstring.operator.autoscaler.ScalingPlan;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.stage.StagePlan;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.util.ArrayList;
 import java.util.List;

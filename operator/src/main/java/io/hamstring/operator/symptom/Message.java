@@ -2,7 +2,7 @@ package io.hamstring.operator.symptom;
 
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.UrlPasswords;
-import io.hamstring.operator.telemetry.ReportedText;
+import io.hamstring.operator.message.ReportedText;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 

@@ -3,7 +3,7 @@ package io.hamstring.operator.symptom;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.hamstring.operator.telemetry.Runbook;
+import io.hamstring.operator.message.Runbook;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

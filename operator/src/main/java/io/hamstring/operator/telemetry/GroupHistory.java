@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.operator.message.Runbook;
 import io.hamstring.operator.telemetry.LastOffset.Fate;
 import io.hamstring.operator.telemetry.PersistedWindow.Expiry;
 import io.hamstring.operator.telemetry.PersistedWindow.Source;

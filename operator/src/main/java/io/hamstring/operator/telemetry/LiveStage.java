@@ -2,6 +2,7 @@ package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.operator.desired.Strategy;
+import io.hamstring.operator.spec.Wiring;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -2,6 +2,7 @@ package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.LookupReport.Table;
+import io.hamstring.operator.message.ReportedText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

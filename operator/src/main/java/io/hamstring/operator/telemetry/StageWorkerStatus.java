@@ -1,5 +1,6 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import java.time.Instant;
 import java.util.ArrayList;

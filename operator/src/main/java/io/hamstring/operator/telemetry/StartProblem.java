@@ -3,6 +3,7 @@ package io.hamstring.operator.telemetry;
 import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ProblemCode.Trait;
+import io.hamstring.operator.message.ReportedText;
 import java.time.Instant;
 import java.util.Optional;
 

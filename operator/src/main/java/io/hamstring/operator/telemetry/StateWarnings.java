@@ -2,6 +2,7 @@ package io.hamstring.operator.telemetry;
 
 import io.hamstring.contract.report.StateReport.Warning;
 import io.hamstring.contract.report.WorkerReport;
+import io.hamstring.operator.message.ReportedText;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,13 +4,13 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.autoscaler.LoadedWorker.Log;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TelemetryStore;

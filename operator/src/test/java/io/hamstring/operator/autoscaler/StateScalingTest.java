@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.StateUsage;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.StatefulWorkers;
 import io.hamstring.operator.telemetry.TelemetryConfig;

@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.ProcessorKind;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.StagePace;
@@ -13,7 +14,6 @@ import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.StageObservations;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.TimeScale;

@@ -7,11 +7,11 @@ import static io.hamstring.operator.symptom.SymptomType.INPUT_WITHOUT_OUTPUT;
 import static io.hamstring.operator.symptom.SymptomType.POISON_RECORDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import io.hamstring.operator.symptom.SymptomType;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageRollout;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TimeScale;

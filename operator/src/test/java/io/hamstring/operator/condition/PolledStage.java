@@ -6,6 +6,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.ProcessorKind;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomCauses;
 import io.hamstring.operator.symptom.SymptomType;
@@ -17,7 +18,6 @@ import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import java.time.Duration;

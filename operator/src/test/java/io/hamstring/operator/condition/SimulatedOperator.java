@@ -4,6 +4,7 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.hamstring.contract.ProcessorKind;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline.AlertSettings;
 import io.hamstring.operator.symptom.StagePace;
@@ -16,7 +17,6 @@ import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservation;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.TelemetryStore;

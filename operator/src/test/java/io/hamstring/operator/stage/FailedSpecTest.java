@@ -2,12 +2,12 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedInput.BadRecords;
 import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.StageRequest.Source;
-import io.hamstring.operator.telemetry.StagePhase;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

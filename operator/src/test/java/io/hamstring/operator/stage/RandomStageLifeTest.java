@@ -3,12 +3,12 @@ package io.hamstring.operator.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedInput.BadRecords;
 import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.StageRequest.Source;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StartProblem;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package io.hamstring.operator.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.desired.Strategy;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.stage.SimulatedInput.BadRecords;
 import io.hamstring.operator.stage.SimulatedInput.Traffic;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.StageRequest.Source;
-import io.hamstring.operator.telemetry.StagePhase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -3,9 +3,9 @@ package io.hamstring.operator.stage;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.stage.SimulatedPod.Behaviour;
 import io.hamstring.operator.stage.StageRequest.Source;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.time.Duration;
 import java.util.OptionalInt;

@@ -3,7 +3,7 @@ package io.hamstring.operator.symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.hamstring.operator.telemetry.ReportedText;
+import io.hamstring.operator.message.ReportedText;
 import org.junit.jupiter.api.Test;
 
 class ObservedConditionTest {

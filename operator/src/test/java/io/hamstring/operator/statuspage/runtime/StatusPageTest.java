@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.runtime.OperatorHttpServer;
 import io.hamstring.operator.statuspage.PipelineView.Health;
 import io.hamstring.operator.statuspage.PipelineView.Problem;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.StageObservations.Report;
-import io.hamstring.operator.telemetry.StagePhase;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.nio.file.Path;
 import java.time.Duration;

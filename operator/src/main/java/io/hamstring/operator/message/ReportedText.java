@@ -1,4 +1,4 @@
-package io.hamstring.operator.telemetry;
+package io.hamstring.operator.message;
 
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.UrlPasswords;

@@ -1,7 +1,6 @@
-package io.hamstring.operator.telemetry;
+package io.hamstring.operator.spec;
 
 import io.hamstring.contract.settings.WorkerSettings;
-import io.hamstring.operator.spec.ExclusiveResources;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.hamstring.operator.telemetry;
+package io.hamstring.operator.desired;
 
 /** What a stage is doing. The stage's plan determines the phase, and its conditions report it. */
 public enum StagePhase {

@@ -1,4 +1,4 @@
-package io.hamstring.operator.telemetry;
+package io.hamstring.operator.message;
 
 /**
  * Appends a runbook reference to a message. A message has the form {@code <what is wrong and
