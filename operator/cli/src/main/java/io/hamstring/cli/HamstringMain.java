@@ -78,7 +78,7 @@ public final class HamstringMain implements Callable<Integer> {
         .usageMessage()
         .header("Run a pipeline locally with a Kafka broker, the operator and workers.")
         .sectionKeys(List.of(UsageMessageSpec.SECTION_KEY_DESCRIPTION));
-    run.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> runHelp());
+    run.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, _ -> runHelp());
     return run;
   }
 

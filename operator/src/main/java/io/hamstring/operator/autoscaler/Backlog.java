@@ -41,10 +41,8 @@ record Backlog(BacklogHistory history, List<Partition> partitions, Duration wind
         .map(history::waitIn)
         .max(Duration::compareTo)
         .map(wait -> Collections.min(List.of(wait, window)))
-        .filter(time -> processedWithin(partition -> time) > 0)
-        .filter(
-            time ->
-                processedWithin(history::waitIn) > processedWithin(partition -> time.dividedBy(2)))
+        .filter(time -> processedWithin(_ -> time) > 0)
+        .filter(time -> processedWithin(history::waitIn) > processedWithin(_ -> time.dividedBy(2)))
         .map(history::flow);
   }
 

@@ -43,7 +43,7 @@ public record RateReview(double usualRate, int tries, Instant triedAt, long call
   private static final int DAILY = PAUSES.size() - 1;
 
   public RateReview {
-    tries = Math.max(0, Math.min(tries, DAILY));
+    tries = Math.clamp(tries, 0, DAILY);
   }
 
   boolean isDue(double rate, Duration callTime, Duration scaleDownDelay, Instant now) {

@@ -53,7 +53,7 @@ public final class Supervisors {
     var isSupervised = pipelines.containsKey(pipeline);
     pipelines.computeIfPresent(
         pipeline,
-        (key, known) -> {
+        (_, known) -> {
           known.supervisor().close();
           return null;
         });

@@ -247,7 +247,7 @@ record WorkerPodDefaults(
         .forEach(
             (file, entry) ->
                 items
-                    .computeIfAbsent(entry.source(), first -> new ArrayList<>())
+                    .computeIfAbsent(entry.source(), _ -> new ArrayList<>())
                     .add(new KeyToPathBuilder().withKey(entry.key()).withPath(file).build()));
     return items.entrySet().stream()
         .map(source -> projection(source.getKey(), source.getValue()))

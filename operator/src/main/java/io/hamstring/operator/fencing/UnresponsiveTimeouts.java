@@ -93,7 +93,7 @@ final class UnresponsiveTimeouts {
         var since = awaySince.remove(pod);
         if (since != null && since.plus(limit(snapshot)).isBefore(snapshot.at())) {
           longestAbsences.computeIfPresent(
-              pod, (same, absence) -> absence.length().equals(ENDLESS) ? absence : null);
+              pod, (_, absence) -> absence.length().equals(ENDLESS) ? absence : null);
         }
       } else if (snapshot.wasPolled(pod)) {
         awaySince.putIfAbsent(pod, snapshot.at());

@@ -56,7 +56,7 @@ record BoundedRequests(
         batches.add(new ArrayList<>());
         room = MAX_SIZE;
       }
-      batches.get(batches.size() - 1).add(topic);
+      batches.getLast().add(topic);
       room -= size.applyAsInt(topic);
     }
     return batches;

@@ -84,7 +84,7 @@ public final class ChangelogProvisioner {
     var before = new HashMap<>(failures);
     var attempts = ChangelogSettings.attempts();
     provisioner.provision(
-        required(described, failures, attempts.get(0)).toList(), described, failures, brokers);
+        required(described, failures, attempts.getFirst()).toList(), described, failures, brokers);
     for (var settings : attempts.subList(1, attempts.size())) {
       var rejected =
           required(described, failures, settings)

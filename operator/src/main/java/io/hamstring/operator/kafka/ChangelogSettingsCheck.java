@@ -92,7 +92,7 @@ public final class ChangelogSettingsCheck {
 
   private void onRaised(PartialResults<ConfigResource, Void> results) {
     for (var topic : results.succeeded().keySet()) {
-      known.compute(topic.name(), (name, settings) -> settings.withRaisedTombstoneRetention());
+      known.compute(topic.name(), (_, settings) -> settings.withRaisedTombstoneRetention());
       LOG.atInfo()
           .addKeyValue("topic", topic.name())
           .log(

@@ -101,7 +101,7 @@ public final class StaleBrokerGuard {
         Comparator.comparing((Node broker) -> !responders.contains(broker.id()))
             .thenComparing(broker -> !formerWitnesses.contains(broker.id())));
     var check = new Check(responders, Math.min(MIN_WITNESSES, candidates.size()), describeCluster);
-    return check.ask(candidates).thenApply(done -> check.verdict());
+    return check.ask(candidates).thenApply(_ -> check.verdict());
   }
 
   private static Set<Integer> idsOf(Collection<Node> brokers) {
@@ -129,11 +129,11 @@ public final class StaleBrokerGuard {
     }
 
     CompletableFuture<Void> ask(List<Node> candidates) {
-      if (candidates.isEmpty() || !needsViewOf(candidates.get(0))) {
+      if (candidates.isEmpty() || !needsViewOf(candidates.getFirst())) {
         routing.lookUpAt(null);
         return CompletableFuture.completedFuture(null);
       }
-      var broker = candidates.get(0);
+      var broker = candidates.getFirst();
       routing.lookUpAt(broker);
       return describeCluster
           .get()

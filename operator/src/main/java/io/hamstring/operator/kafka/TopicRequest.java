@@ -64,12 +64,12 @@ record TopicRequest(
 
   /** Whether this attempt leaves out the operator's default for {@code setting}. */
   boolean omits(String setting) {
-    return defaults.containsKey(setting) && !attempts.get(0).containsKey(setting);
+    return defaults.containsKey(setting) && !attempts.getFirst().containsKey(setting);
   }
 
   NewTopic toNewTopic() {
     var config = new HashMap<>(topic.config());
-    config.putAll(attempts.get(0));
+    config.putAll(attempts.getFirst());
     return new NewTopic(topic.name(), topic.partitions(), (short) replicas).configs(config);
   }
 }

@@ -50,7 +50,7 @@ public final class ClusterIdLookup implements ClusterIds {
     return lookups
         .compute(
             PipelineKey.of(pipeline),
-            (key, known) ->
+            (_, known) ->
                 known != null && known.cluster.equals(cluster) ? known : new Lookup(cluster))
         .ask();
   }
@@ -98,7 +98,7 @@ public final class ClusterIdLookup implements ClusterIds {
         var isAnswered = false;
         for (int call = 0; call < CALLS_PER_CLIENT && !isAnswered; call++) {
           var answer =
-              PartialResults.awaitAll(List.of(cluster), any -> admin.describeCluster().clusterId());
+              PartialResults.awaitAll(List.of(cluster), _ -> admin.describeCluster().clusterId());
           answer.of(cluster).ifPresent(this::onId);
           answer
               .failureOf(cluster)

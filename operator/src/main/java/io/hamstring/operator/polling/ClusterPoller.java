@@ -175,7 +175,7 @@ final class ClusterPoller {
     isIntervalOver = false;
     return CompletableFuture.completedFuture(polled)
         .thenCompose(due -> observe(due, scope))
-        .whenComplete((done, bug) -> queue.tasks().execute(() -> finish(began, isPeriodic, bug)));
+        .whenComplete((_, bug) -> queue.tasks().execute(() -> finish(began, isPeriodic, bug)));
   }
 
   private void finish(Instant began, boolean isPeriodic, Throwable bug) {
@@ -262,7 +262,7 @@ final class ClusterPoller {
     var watch = client.watchPoll();
     return running
         .whenComplete(
-            (done, bug) -> {
+            (_, _) -> {
               if (watch.end()) {
                 client.staleGuard().onUnreachable();
                 poll.connectivity = SILENT;
@@ -270,7 +270,7 @@ final class ClusterPoller {
               client.pollEnded(
                   Duration.ofNanos(System.nanoTime() - start), poll.connectivity.isReachable());
             })
-        .thenApply(done -> poll);
+        .thenApply(_ -> poll);
   }
 
   private void announce(

@@ -49,8 +49,7 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
     var views =
         shuffled.stream().limit(MAX_BROKERS).map(broker -> readAt(broker, partitions)).toList();
     return CompletableFuture.allOf(views.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            done -> newestOf(views.stream().map(CompletableFuture::join).toList(), partitions));
+        .thenApply(_ -> newestOf(views.stream().map(CompletableFuture::join).toList(), partitions));
   }
 
   private static Map<TopicPartition, LeaderOffsets> newestOf(
@@ -76,8 +75,8 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
         .thenCompose(
             admin ->
                 readWith(admin, partitions)
-                    .whenCompleteAsync((offsets, failure) -> admin.close(Duration.ZERO), threads))
-        .exceptionally(noClient -> Map.of());
+                    .whenCompleteAsync((_, _) -> admin.close(Duration.ZERO), threads))
+        .exceptionally(_ -> Map.of());
   }
 
   /**
@@ -88,7 +87,7 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
       Admin admin, Set<TopicPartition> partitions) {
     var request =
         partitions.stream()
-            .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+            .collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.latest()));
     var stable = admin.listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
     var ends = admin.listOffsets(request, new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED));
     var found = new ConcurrentHashMap<TopicPartition, LeaderOffsets>();
@@ -103,6 +102,6 @@ record CurrentLeaderLookup(KafkaCluster cluster, Supplier<Duration> timeout, Exe
               .toCompletableFuture());
     }
     return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-        .handle((all, someFailed) -> found);
+        .handle((_, _) -> found);
   }
 }

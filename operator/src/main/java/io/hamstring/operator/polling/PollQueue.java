@@ -52,7 +52,7 @@ final class PollQueue {
           .copy()
           .orTimeout(MAX_TURN.toMillis(), TimeUnit.MILLISECONDS)
           .whenCompleteAsync(
-              (done, late) -> {
+              (_, _) -> {
                 turnsInUse--;
                 startNext();
               },

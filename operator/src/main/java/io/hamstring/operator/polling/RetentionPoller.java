@@ -62,7 +62,7 @@ final class RetentionPoller {
     due.forEach(topic -> askedAt.put(topic, now));
     return TopicConfigs.describe(admin, due)
         .thenAccept(configs -> update(configs, due, topics))
-        .thenCompose(updated -> findYoungOffsets(admin, due, lagging, now));
+        .thenCompose(_ -> findYoungOffsets(admin, due, lagging, now));
   }
 
   private void update(PartialResults<String, Config> configs, Set<String> due, Set<String> topics) {
@@ -103,8 +103,7 @@ final class RetentionPoller {
   }
 
   private void update(String topic, Config config) {
-    deletionLimits.compute(
-        topic, (name, before) -> TopicConfigs.deletionLimit(config).orElse(null));
+    deletionLimits.compute(topic, (_, _) -> TopicConfigs.deletionLimit(config).orElse(null));
     long millis = TopicConfigs.retentionMillis(config).orElse(TopicConfigs.UNLIMITED);
     if (millis == TopicConfigs.UNLIMITED) {
       retentions.remove(topic);
@@ -151,7 +150,7 @@ final class RetentionPoller {
             Objects.hash(
                 pipeline.kafkaCluster().bootstrapServers(), stage.group(), stage.inputs())),
         offsetsRetention,
-        times(stage.inputs(), any -> true),
+        times(stage.inputs(), _ -> true),
         times(stage.outputs(), retention -> !retention.usesAppendTime()),
         Map.copyOf(young),
         pipeline.stages().stream()

@@ -101,7 +101,7 @@ final class StaleLogEndFilter {
     var suspects = new HashMap<TopicPartition, History>();
     reported.forEach(
         (partition, offsets) -> {
-          var history = histories.computeIfAbsent(partition, first -> new History());
+          var history = histories.computeIfAbsent(partition, _ -> new History());
           if (history.isSuspect(offsets, committed.getOrDefault(partition, -1L))) {
             suspects.put(partition, history);
           }

@@ -102,7 +102,7 @@ final class TopicChangeNotifier {
               (text, equal) ->
                   current.add(
                       new Notification(
-                          pipeline.key(), equal.get(0).reason(), names(equal) + ": " + text)));
+                          pipeline.key(), equal.getFirst().reason(), names(equal) + ": " + text)));
     }
     current.stream()
         .filter(notification -> !previous.contains(notification))

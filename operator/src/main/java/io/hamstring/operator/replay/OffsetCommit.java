@@ -39,7 +39,7 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
         .removeIf(partition -> ReplayMetadata.hasRequest(metadataOf(partition), replay.id()));
     var history = historyWith(replays).encoded();
     offsets.replaceAll(
-        (partition, next) ->
+        (_, next) ->
             new StageGroup.Offset(
                 next.offset(), ReplayMetadata.withHistory(next.metadata(), history)));
     return offsets;

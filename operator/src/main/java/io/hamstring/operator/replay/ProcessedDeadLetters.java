@@ -22,6 +22,6 @@ public record ProcessedDeadLetters(String stage, List<Replay> history) {
         .flatMap(replay -> replay.moves().stream())
         .filter(move -> move.partition().equals(partition) && move.topicId().equals(topicId))
         .map(Replay.Move::to)
-        .reduce(0L, (earlier, later) -> later);
+        .reduce(0L, (_, later) -> later);
   }
 }

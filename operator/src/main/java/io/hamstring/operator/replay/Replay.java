@@ -230,7 +230,7 @@ public record Replay(
   ReplayDemand demand() {
     return new ReplayDemand(
         Optional.of("stopped for the replay " + id + ": " + message)
-            .filter(text -> phase.stopsStage()),
+            .filter(_ -> phase.stopsStage()),
         phase == Phase.RUNNING
             ? Optional.of(new DeadLetterRange(moves().stream().map(Move::to).toList()))
             : Optional.empty());

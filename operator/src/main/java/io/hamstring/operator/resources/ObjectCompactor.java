@@ -97,6 +97,6 @@ final class ObjectCompactor {
       return null;
     }
     var json = Hashing.sha256().hashString(serialization.asJson(part), StandardCharsets.UTF_8);
-    return (T) parts.computeIfAbsent(new Content(part.getClass(), json), absent -> part);
+    return (T) parts.computeIfAbsent(new Content(part.getClass(), json), _ -> part);
   }
 }

@@ -140,7 +140,7 @@ public final class StageDeployment {
     return strategy
         .map(DeploymentStrategy::getRollingUpdate)
         .filter(update -> new IntOrString(0).equals(update.getMaxSurge()))
-        .map(update -> Strategy.STOP_FIRST)
+        .map(_ -> Strategy.STOP_FIRST)
         .orElse(Strategy.START_FIRST);
   }
 

@@ -31,6 +31,6 @@ final class WatchGaps {
       return true;
     }
     long now = nanoTime.getAsLong();
-    return now - closedSince.computeIfAbsent(namespace, first -> now) < LONGEST_RENEWAL.toNanos();
+    return now - closedSince.computeIfAbsent(namespace, _ -> now) < LONGEST_RENEWAL.toNanos();
   }
 }

@@ -54,7 +54,7 @@ public final class ErrorBoundary {
 
   /** The result of the work; empty after an error. */
   public static <T> Optional<T> attempt(PipelineKey pipeline, Supplier<T> work) {
-    return call(pipeline, () -> Optional.of(work.get()), bug -> Optional.empty());
+    return call(pipeline, () -> Optional.of(work.get()), _ -> Optional.empty());
   }
 
   /** Runs work that has no result. An error is only logged and counted. */

@@ -62,7 +62,7 @@ public final class SharedThreads implements Executor, AutoCloseable {
   /** Runs a task after the earlier tasks with an equal key. */
   public void executeInOrder(Object key, Runnable task) {
     queuesByKey
-        .computeIfAbsent(key, first -> MoreExecutors.newSequentialExecutor(threads))
+        .computeIfAbsent(key, _ -> MoreExecutors.newSequentialExecutor(threads))
         .execute(() -> run(task));
   }
 

@@ -27,7 +27,7 @@ public final class StageIndex<C> {
     var before = of(pipeline).stream().map(keyOf).toList();
     before.forEach(stage -> byLabels.remove(StagePodLabels.of(stage)));
     stages.forEach(stage -> byLabels.put(StagePodLabels.of(keyOf.apply(stage)), stage));
-    byPipeline.compute(pipeline, (same, earlier) -> stages.isEmpty() ? null : stages);
+    byPipeline.compute(pipeline, (_, _) -> stages.isEmpty() ? null : stages);
     return before.stream().filter(stage -> find(stage).isEmpty()).toList();
   }
 

@@ -22,7 +22,7 @@ public record DropRecordsEntry(String stage, String text) {
   public static Optional<DropRecordsEntry> of(PipelineAnnotations annotations, String stage) {
     return annotations.droppedStages().stream()
         .filter(text -> text.equals(stage) || text.startsWith(stage + "@"))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(text -> new DropRecordsEntry(stage, text));
   }
 

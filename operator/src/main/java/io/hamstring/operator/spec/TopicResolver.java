@@ -43,8 +43,7 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
       Stream.concat(
               graph.outputsOf(node).stream().map(Output::topic), node.deadLetterTopic().stream())
           .forEach(
-              topic ->
-                  inputsByOutput.computeIfAbsent(topic, first -> new HashSet<>()).addAll(inputs));
+              topic -> inputsByOutput.computeIfAbsent(topic, _ -> new HashSet<>()).addAll(inputs));
     }
     var names = new TreeSet<>(read);
     names.removeAll(tables);

@@ -99,7 +99,7 @@ public record FailedSpec(
         .fallback()
         .filter(proven -> proven.hasOtherSecrets() || history.hasOutdatedProof())
         .filter(proven -> proven.wiring().differenceFrom(context.request().wiring()).isEmpty())
-        .filter(proven -> fitsState && history.predecessor() == null)
+        .filter(_ -> fitsState && history.predecessor() == null)
         .flatMap(LiveStage.Fallback::renewal)
         .filter(renewed -> !renewed.equals(history.proven()));
   }

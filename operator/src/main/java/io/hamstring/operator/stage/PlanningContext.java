@@ -200,7 +200,7 @@ record PlanningContext(
       return Optional.of("its workers do not become ready either");
     }
     return Optional.of("reconciliation is paused")
-        .filter(any -> request.source() == StageRequest.Source.PAUSED);
+        .filter(_ -> request.source() == StageRequest.Source.PAUSED);
   }
 
   boolean needsRollback() {

@@ -127,7 +127,7 @@ public final class StagePlanner {
     }
     return context
         .overdueProblem()
-        .filter(problem -> isReplacingPods() && live.hasReadyPods())
+        .filter(_ -> isReplacingPods() && live.hasReadyPods())
         .map(
             problem ->
                 new Failure(
@@ -172,7 +172,7 @@ public final class StagePlanner {
       return new Status(StagePhase.QUEUED, RolloutMessages.queued(context));
     }
     var isOnTrial = history.state() == VersionState.ON_TRIAL;
-    var halt = haltReason().filter(any -> isOnTrial);
+    var halt = haltReason().filter(_ -> isOnTrial);
     if (halt.isPresent()) {
       return new Status(StagePhase.ROLLOUT_HALTED, halt.get());
     }
@@ -198,7 +198,7 @@ public final class StagePlanner {
     }
     return live.isKafkaReachable()
         ? new WorkerEvidence(live, live.version()).haltReason()
-        : live.deployment().filter(LiveStage.Deployment::isHalted).map(halted -> NOT_CHECKED);
+        : live.deployment().filter(LiveStage.Deployment::isHalted).map(_ -> NOT_CHECKED);
   }
 
   private Strategy strategy() {

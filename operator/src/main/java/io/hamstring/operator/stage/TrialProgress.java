@@ -65,7 +65,7 @@ record TrialProgress(PlanningContext context) {
         .flatMap(pod -> pod.report().stream())
         .filter(this::isRetrying)
         .findAny()
-        .map(canary -> terms());
+        .map(_ -> terms());
   }
 
   private boolean isRetrying(WorkerReport report) {

@@ -360,7 +360,7 @@ record WorkerEvidence(LiveStage live, String version) {
     // Use the record count instead of the offsets, because a worker commits a partition's start
     // position before it processes the first record.
     return poll.partitionWithLag()
-        .filter(any -> report.counters().recordsIn() == 0)
+        .filter(_ -> report.counters().recordsIn() == 0)
         .map(partition -> "has committed no records although records are waiting in " + partition);
   }
 }

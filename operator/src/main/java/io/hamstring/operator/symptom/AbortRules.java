@@ -56,7 +56,7 @@ final class AbortRules {
             ProblemCode.TRANSACTION_REFUSED,
             "stage %s: Kafka responds, but keeps refusing the transactions of %s: %s; check the"
                 + " broker logs. The workers keep retrying, and do not need a restart")
-        .filter(alert -> refused > 0)
+        .filter(_ -> refused > 0)
         .map(alert -> alert.stoppingStage(refused >= evidence.freshReports().size()));
   }
 
@@ -126,8 +126,8 @@ final class AbortRules {
    */
   private static boolean isFallingBehind(
       StageEvidence evidence, List<StageSample> behind, Duration window) {
-    var first = behind.get(0);
-    var last = behind.get(behind.size() - 1);
+    var first = behind.getFirst();
+    var last = behind.getLast();
     return abortsBetween(first, last) >= MIN_ABORTS
         && evidence.hasLasted(first.at(), window.dividedBy(10))
         && evidence.countersWithin(window.dividedBy(2)).aborts() > 0
@@ -140,8 +140,8 @@ final class AbortRules {
    */
   private static boolean isRecovering(StageEvidence evidence, Duration time) {
     var samples = samplesWithin(evidence, time);
-    var first = samples.get(0);
-    var last = samples.get(samples.size() - 1);
+    var first = samples.getFirst();
+    var last = samples.getLast();
     var commits =
         evidence
             .window()

@@ -44,7 +44,7 @@ final class MembershipRules {
         byCause.entrySet().stream()
             .map(cause -> cause.getValue().size() + " " + cause.getKey())
             .collect(Collectors.joining(", ")),
-        remedyFor(evidence, commonest.get(commonest.size() - 1)));
+        remedyFor(evidence, commonest.getLast()));
   }
 
   private static String describeLastExit(List<MembershipLoss> losses) {

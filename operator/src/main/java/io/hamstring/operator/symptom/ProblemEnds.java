@@ -106,7 +106,7 @@ record ProblemEnds(StageEvidence evidence) {
             .dropWhile(sample -> !sample.members().isKnown())
             .toList();
     return !known.isEmpty()
-        && (!active.restored() || evidence.hasLasted(known.get(0).at(), time))
+        && (!active.restored() || evidence.hasLasted(known.getFirst().at(), time))
         && known.stream()
             .allMatch(
                 sample -> sample.members().isKnown() || evidence.hasLasted(sample.at(), time));

@@ -44,7 +44,7 @@ final class SilenceCauses {
    */
   static Optional<WorkerRecovery> outage(StageEvidence evidence) {
     return runningRecovery(evidence)
-        .or(() -> failureWithoutCommit(evidence).filter(last -> evidence.waits().isEmpty()))
+        .or(() -> failureWithoutCommit(evidence).filter(_ -> evidence.waits().isEmpty()))
         .filter(failure -> symptomOf(evidence, failure).isPresent())
         .filter(
             failure ->
@@ -126,17 +126,17 @@ final class SilenceCauses {
                     .min(Comparator.comparing(ReportedProblem::since))
                     .map(wait -> causeOfWait(evidence, wait)))
         .or(() -> failureWithoutCommit(evidence).map(last -> causeOfFailure(evidence, last)))
-        .or(() -> problem(evidence, reports.stream(), kind -> true))
+        .or(() -> problem(evidence, reports.stream(), _ -> true))
         .or(() -> changelogProblem(evidence))
         .or(() -> absentWorker(evidence))
         // Finally, search the unfiltered reports, because freshReports() can omit a worker that is
         // failing its canary trial.
-        .or(() -> problem(evidence, evidence.latest().reports(), kind -> true))
+        .or(() -> problem(evidence, evidence.latest().reports(), _ -> true))
         .orElseGet(
             () ->
                 Message.of(
                     "The workers report no error; inspect them with %s",
-                    evidence.stage().logsCommand(reports.get(0).pod())));
+                    evidence.stage().logsCommand(reports.getFirst().pod())));
   }
 
   private static Optional<Message> pendingTopicRetry(StageEvidence evidence) {

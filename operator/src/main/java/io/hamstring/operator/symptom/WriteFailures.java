@@ -51,7 +51,7 @@ record WriteFailures(String pod, ProblemCode code, String detail, Duration laste
       return Optional.empty();
     }
     var earlier = consecutiveFailures(report, running == null ? report.at() : running.since());
-    var first = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1).at();
+    var first = earlier.isEmpty() ? null : earlier.getLast().at();
     if (running != null) {
       return Optional.of(
           since(report, running.code(), running.detail(), first == null ? running.since() : first));

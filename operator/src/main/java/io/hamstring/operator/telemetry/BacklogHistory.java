@@ -124,7 +124,7 @@ public final class BacklogHistory {
   }
 
   private Sample newest() {
-    return samples.get(samples.size() - 1);
+    return samples.getLast();
   }
 
   /** The sampled partitions, sorted. The other methods accept only these. */
@@ -169,7 +169,7 @@ public final class BacklogHistory {
     var first =
         samples.stream()
             .filter(sample -> !sample.at.isAfter(start))
-            .reduce(samples.get(0), (earlier, later) -> later);
+            .reduce(samples.getFirst(), (_, later) -> later);
     return new Flow(
         last.ends[index] - first.ends[index],
         last.positions[index] - first.positions[index],

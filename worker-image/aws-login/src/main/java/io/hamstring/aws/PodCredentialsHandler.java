@@ -36,8 +36,8 @@ public final class PodCredentialsHandler extends IAMClientCallbackHandler {
       var keys = KEYS.get();
       callback.setAwsCredentials(
           keys.size() == 2
-              ? AwsBasicCredentials.create(keys.get(0), keys.get(1))
-              : AwsSessionCredentials.create(keys.get(0), keys.get(1), keys.get(2)));
+              ? AwsBasicCredentials.create(keys.getFirst(), keys.get(1))
+              : AwsSessionCredentials.create(keys.getFirst(), keys.get(1), keys.get(2)));
     } catch (RuntimeException missing) {
       // Only log the details, which list every credential source tried and are too long for a
       // status condition.

@@ -76,7 +76,7 @@ final class AgedTakeover {
 
   private void age(int markers) {
     // Read the changelog to its end, which waits until the last commit markers are written.
-    kafka.read(CHANGELOG, record -> {});
+    kafka.read(CHANGELOG, _ -> {});
     kafka.restartAround(
         data -> {
           for (int number = 0; number < PARTITIONS; number++) {

@@ -36,7 +36,7 @@ final class Baseline implements AutoCloseable {
       return candidates;
     }
     var all = new ArrayList<>(candidates);
-    var first = all.get(0);
+    var first = all.getFirst();
     if (first instanceof PythonSidecar python) {
       all.add(1, build.sidecar(python.stage()));
     } else if (first.runsInThisJvm()) {

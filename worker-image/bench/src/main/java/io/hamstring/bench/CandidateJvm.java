@@ -131,6 +131,6 @@ final class CandidateJvm implements AutoCloseable {
     var candidates = Candidates.of(request.workload, request.clients);
     // Run the garbage collector now, so that this run does not pay for the previous run's garbage.
     System.gc();
-    return candidates.select(List.of(request.candidate)).get(0).start(request.task);
+    return candidates.select(List.of(request.candidate)).getFirst().start(request.task);
   }
 }

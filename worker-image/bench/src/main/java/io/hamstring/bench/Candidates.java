@@ -52,7 +52,7 @@ record Candidates(List<Candidate> standard, List<Candidate> optional) {
                       LibraryCandidate.CLEAN, value -> Work.parseAndTransform(value, false))),
               List.of());
       case LATENCY -> withBothIntervals(clients);
-      case STATEFUL -> counting((value, count) -> count, clients);
+      case STATEFUL -> counting((_, count) -> count, clients);
       case ORDERS ->
           counting(Orders::withCount, clients)
               .with(LibraryCandidate.counting(Orders::withCount).withTwoThreads());

@@ -83,7 +83,7 @@ final class DistantTakeover {
 
   private Duration takeOver(ExactlyOnceProcessor distant) throws IOException {
     Instant leftAt;
-    try (var other = start(kafka.servers(), "other", partition -> {})) {
+    try (var other = start(kafka.servers(), "other", _ -> {})) {
       writeUntil(
           () -> other.report().counters().recordsIn() > 0 && runsHalf(other) && runsHalf(distant));
       leftAt = Instant.now();

@@ -79,7 +79,7 @@ final class DistantTakeoverMain implements Callable<Integer> {
         millis,
         protocol.id(),
         sorted.get(sorted.size() / 2).toMillis() / 1e3,
-        sorted.get(sorted.size() - 1).toMillis() / 1e3,
+        sorted.getLast().toMillis() / 1e3,
         times.firstStart().toMillis() / 1e3);
   }
 }

@@ -150,8 +150,7 @@ record LookupBenchmark(
         List.of(candidates.table(), candidates.streams()).stream()
             .map(
                 candidate ->
-                    new Entry<>(
-                        candidate.name(), time -> measurement.measure(candidate, merchants)))
+                    new Entry<>(candidate.name(), _ -> measurement.measure(candidate, merchants)))
             .toList();
     return new Rounds<>(runner.run(entries, turns), Load::candidate);
   }
@@ -221,10 +220,10 @@ record LookupBenchmark(
           writes,
           isTransactional ? "transactional" : "plain",
           TABLE,
-          misses.get(0),
+          misses.getFirst(),
           candidates.streams().name(),
           misses.get(1));
-      isComplete &= misses.get(0) == 0;
+      isComplete &= misses.getFirst() == 0;
     }
     return isComplete;
   }

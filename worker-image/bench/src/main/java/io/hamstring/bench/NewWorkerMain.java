@@ -175,7 +175,7 @@ final class NewWorkerMain implements Callable<Integer> {
   private static void printRatios(
       String name, List<List<Cost>> results, ToDoubleFunction<Cost> figure) {
     var statistics = new Rounds<>(results, Cost::build);
-    var reference = statistics.candidates().get(0);
+    var reference = statistics.candidates().getFirst();
     for (var build : statistics.candidates().stream().skip(1).toList()) {
       var ratio = statistics.ratio(build, reference, figure);
       var interval =

@@ -91,8 +91,8 @@ record WorkerLookupBenchmark(LookupBenchmark base) {
                       candidates.streams()));
       print(
           "misses among %,d new rows of a feeder: Java %,d, Python %,d, Kafka Streams %,d",
-          writes, misses.get(0), misses.get(1), misses.get(2));
-      return misses.get(0) + misses.get(1) == 0;
+          writes, misses.getFirst(), misses.get(1), misses.get(2));
+      return misses.getFirst() + misses.get(1) == 0;
     }
   }
 
@@ -102,7 +102,7 @@ record WorkerLookupBenchmark(LookupBenchmark base) {
   }
 
   private static Merchants inputOf(Feeder feeder, Merchants merchants) {
-    return new Merchants(feeder.inputs().get(0), merchants.rows());
+    return new Merchants(feeder.inputs().getFirst(), merchants.rows());
   }
 
   /** Starts a feeder that copies its input to the table, with the library's default settings. */
@@ -112,7 +112,7 @@ record WorkerLookupBenchmark(LookupBenchmark base) {
         .start(
             new CopyTask(
                 base.broker().servers(),
-                feeder.inputs().get(0),
+                feeder.inputs().getFirst(),
                 feeder.topic(),
                 feeder.group(),
                 folder));

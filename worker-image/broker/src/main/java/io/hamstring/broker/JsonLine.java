@@ -70,9 +70,7 @@ final class JsonLine {
       return Optional.of("it exceeds a limit: " + cause + AS_STRING);
     } catch (JsonProcessingException invalid) {
       return Optional.ofNullable(invalid.getLocation())
-          .map(
-              at ->
-                  mistakeAt(text, (int) Math.max(0, Math.min(at.getCharOffset(), text.length()))));
+          .map(at -> mistakeAt(text, Math.clamp(at.getCharOffset(), 0, text.length())));
     } catch (NumberFormatException hugeExponent) {
       return Optional.of("the exponent of a number is out of range" + AS_STRING);
     }

@@ -62,8 +62,7 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
           notes.accept(
               "the first line has the fields key and value, but each whole line becomes a value without a key; add --format records");
         }
-        producer.send(
-            record(line, sent), (metadata, refusal) -> failure.compareAndSet(null, refusal));
+        producer.send(record(line, sent), (_, refusal) -> failure.compareAndSet(null, refusal));
       }
     } catch (KafkaException e) {
       failure.compareAndSet(null, e);

@@ -51,7 +51,7 @@ final class ServerError extends Exception {
         .matcher(response)
         .results()
         .map(match -> match.group(1))
-        .reduce((a, last) -> last);
+        .reduce((_, last) -> last);
   }
 
   int code() {

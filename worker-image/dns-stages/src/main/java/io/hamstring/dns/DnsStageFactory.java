@@ -58,7 +58,7 @@ final class DnsStageFactory {
 
   DnsStageFactory(Stage stage) {
     this.stage = stage;
-    this.topics = stage.outputTopics(reader -> true);
+    this.topics = stage.outputTopics(_ -> true);
     this.config = ConfigSection.at("config", stage.config(), problems);
   }
 
@@ -75,7 +75,7 @@ final class DnsStageFactory {
   }
 
   private static Function<StageEnvironment, StageProcessor<?>> ready(StageProcessor<?> processor) {
-    return environment -> processor;
+    return _ -> processor;
   }
 
   private Function<StageEnvironment, StageProcessor<?>> builtIn() {
@@ -119,13 +119,13 @@ final class DnsStageFactory {
     var settings = DetectorSettings.of(config, limit);
     var file = config.has("model") ? ModelFile.of(config.section("model")) : null;
     if (name.equals(DGA)) {
-      return environment -> {
+      return _ -> {
         var builtIn = NameModel.load();
         var scorer = file == null ? builtIn : NameScorer.of(file.load(NameScorer.FEATURES));
         return new DgaDetectorProcessor(scorer, builtIn, settings, outputs);
       };
     }
-    return environment -> {
+    return _ -> {
       var scorer =
           file == null
               ? new TunnelScorer.EncodedCharacters(NameModel.load())

@@ -30,9 +30,9 @@ public final class LookalikeBehaviors {
   /** The variants with which the detector was tuned. */
   public List<ClientBehavior> forTuning() {
     return List.of(
-        client("health check", 60, random -> DnsQuestion.existing("api." + domain)),
+        client("health check", 60, _ -> DnsQuestion.existing("api." + domain)),
         client("version check", 12, random -> txt("current", "1.4." + random.nextInt(3))),
-        client("configuration in TXT", 12, random -> txt("config", fixed(1, 240))),
+        client("configuration in TXT", 12, _ -> txt("config", fixed(1, 240))),
         client("polling with a nonce", 2, random -> exists(text(HEX, 12, random) + ".ping")),
         client("mail authentication", 60, this::mailAuthentication),
         client("address list", 60, random -> txt(address(random) + ".bl", "listed")),

@@ -52,7 +52,7 @@ public final class TunnelBehaviors {
         below("idle: dnscat2, every 20 s", 3, DNSCAT_TYPES, dnscat(0), DNSCAT_HEADER),
         below("download: counter", 60, TXT, counter("p%d.get"), 250),
         below("download: slow counter", 6, TXT, counter("%d"), 250),
-        below("download: one name", 60, TXT, random -> "stage", 200),
+        below("download: one name", 60, TXT, _ -> "stage", 200),
         below("download: iodine", 240, List.of("NULL"), iodinePing(), 1_100),
         below("short labels: pairs", 20, ADDRESS, labels(HEX, 2, 12), 0),
         below("short labels: four letters", 20, ADDRESS, labels(BASE32, 4, 6), 0),
@@ -116,7 +116,7 @@ public final class TunnelBehaviors {
    */
   private Function<Random, String> iodinePing() {
     var counter = new AtomicInteger(firstNumber);
-    return random -> {
+    return _ -> {
       long bits = (1L << 24 | counter.incrementAndGet() & 0xffff) << 3;
       var name = new StringBuilder("p");
       for (int shift = 30; shift >= 0; shift -= 5) {
@@ -145,13 +145,13 @@ public final class TunnelBehaviors {
 
   private static Function<Random, String> counter(String format) {
     var counter = new AtomicInteger();
-    return random -> format.formatted(counter.getAndIncrement());
+    return _ -> format.formatted(counter.getAndIncrement());
   }
 
   /** Generates names whose first label is a three-letter counter: aaa, baa, caa and so on. */
   private Function<Random, String> letters() {
     var counter = new AtomicInteger();
-    return random -> {
+    return _ -> {
       var name = new StringBuilder();
       for (int rest = counter.getAndIncrement(); name.length() < 3; rest /= LOWER.length()) {
         name.append(LOWER.charAt(rest % LOWER.length()));

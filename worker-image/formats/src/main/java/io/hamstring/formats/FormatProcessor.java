@@ -100,7 +100,7 @@ public class FormatProcessor<S> implements StageProcessor<S>, StageInitializer.A
           // while this thread waits. Wait for a permit to process a large record, then decode the
           // record again.
           turn = large.toProcess(largeBytes);
-          records.add(decoder.decode(batch.records().get(0)));
+          records.add(decoder.decode(batch.records().getFirst()));
         }
       } catch (RecordRejectedException
           | ProcessorUnavailableException
@@ -143,7 +143,7 @@ public class FormatProcessor<S> implements StageProcessor<S>, StageInitializer.A
       limits.put(decoded.partition(), 2 * partial.records());
     } else {
       limits.computeIfPresent(
-          decoded.partition(), (same, limit) -> decoded.size() < limit ? null : 2 * limit);
+          decoded.partition(), (_, limit) -> decoded.size() < limit ? null : 2 * limit);
     }
     try {
       return new PartialResult<>(

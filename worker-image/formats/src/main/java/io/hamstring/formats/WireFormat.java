@@ -152,7 +152,7 @@ public enum WireFormat {
     var hint =
         codecOf(schema)
             .faultOfFirstMapping(this == KEY)
-            .filter(fault -> schema.mapping() == Mapping.V1)
+            .filter(_ -> schema.mapping() == Mapping.V1)
             .map(fault -> "; without spec.schemaRegistry.mapping: v2, this schema " + fault)
             .orElse("");
     return reason.withMessage(

@@ -325,7 +325,7 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
       writeInHalves(batch, failed.subList(0, failed.size() / 2), result);
       writeInHalves(batch, failed.subList(failed.size() / 2, failed.size()), result);
     } else if (isRejection && batch.mayReject()) {
-      result.reject(failed.get(0), String.valueOf(failure.getMessage()));
+      result.reject(failed.getFirst(), String.valueOf(failure.getMessage()));
     } else {
       throw failure;
     }
@@ -376,7 +376,7 @@ public final class JdbcSink implements OffsetStoringProcessor, StageInitializer.
               + " the database is already past them",
           leftOut.size(),
           batch.partition(),
-          leftOut.get(0).record().offset());
+          leftOut.getFirst().record().offset());
     }
   }
 

@@ -59,7 +59,7 @@ final class ObservedWriter implements JdbcRecordWriter, StageInitializer.Adapter
 
   @Override
   public void write(InputRecord record, Connection connection) throws Exception {
-    observer.observe(record, traceHeaders -> writer.write(record, connection));
+    observer.observe(record, _ -> writer.write(record, connection));
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.List;
 public interface RecordObserver {
 
   /** A no-op observer. Stages bypass this instance and invoke the processor directly. */
-  RecordObserver NONE = (record, call) -> call.run(List.of());
+  RecordObserver NONE = (_, call) -> call.run(List.of());
 
   /** A processor invocation for one record. */
   @FunctionalInterface

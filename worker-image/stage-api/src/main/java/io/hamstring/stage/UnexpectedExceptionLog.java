@@ -41,12 +41,12 @@ final class UnexpectedExceptionLog {
     var text = new StringBuilder(failure.toString());
     int omitted = Math.max(0, ofStage.size() - MAX_FRAMES);
     if (omitted > 0) {
-      text.append("\n\tat ").append(ofStage.get(0)).append("\n\t...");
+      text.append("\n\tat ").append(ofStage.getFirst()).append("\n\t...");
     }
     ofStage.stream().skip(omitted).forEach(frame -> text.append("\n\tat ").append(frame));
     Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
-        .reduce((outer, inner) -> inner)
+        .reduce((_, inner) -> inner)
         .ifPresent(root -> text.append("\nCaused by: ").append(root));
     return text.toString();
   }

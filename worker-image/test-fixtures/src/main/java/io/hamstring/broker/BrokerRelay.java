@@ -91,7 +91,7 @@ public final class BrokerRelay implements AutoCloseable {
    */
   public BrokerRelay(String servers, SSLContext tls, Interceptor interceptor, Executor threads)
       throws IOException {
-    this(servers, tls, threads, server -> interceptor);
+    this(servers, tls, threads, _ -> interceptor);
   }
 
   private BrokerRelay(

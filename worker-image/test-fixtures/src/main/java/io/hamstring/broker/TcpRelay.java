@@ -23,7 +23,7 @@ public final class TcpRelay implements AutoCloseable {
   private final Executor threads;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
-  private volatile Consumer<String> clientData = data -> {};
+  private volatile Consumer<String> clientData = _ -> {};
   private volatile int target;
   private volatile boolean isCutOff;
 
@@ -113,7 +113,7 @@ public final class TcpRelay implements AutoCloseable {
     try (client;
         server) {
       server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
-      threads.execute(() -> forward(server, client, data -> {}));
+      threads.execute(() -> forward(server, client, _ -> {}));
       forward(client, server, clientData);
     } catch (IOException expected) {
       // The target does not listen, so the client sees its connection close.

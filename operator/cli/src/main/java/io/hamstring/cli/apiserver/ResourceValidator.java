@@ -128,7 +128,7 @@ public final class ResourceValidator {
 
   private static Optional<String> only(Stream<String> candidates) {
     var all = candidates.toList();
-    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+    return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
   }
 
   private Stream<String> pathsBelow(String path) {

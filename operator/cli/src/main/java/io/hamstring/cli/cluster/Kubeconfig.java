@@ -189,7 +189,8 @@ final class Kubeconfig {
             "%s defines the %s '%s' twice; remove one".formatted(file.getKey(), kind, name));
       }
       if (found.size() == 1) {
-        return Optional.of(new Entry<>(found.get(0), file.getKey().toAbsolutePath().getParent()));
+        return Optional.of(
+            new Entry<>(found.getFirst(), file.getKey().toAbsolutePath().getParent()));
       }
     }
     return Optional.empty();

@@ -28,7 +28,7 @@ public final class StageArguments {
     if (pipeline.isEmpty()) {
       throw new IOException("PIPELINE is empty; run 'hamstring status' to list the pipelines");
     }
-    return cluster.pipelines(client, pipeline).get(0);
+    return cluster.pipelines(client, pipeline).getFirst();
   }
 
   /** The settings of the stage's workers, ignoring any spec edit that the operator has rejected. */

@@ -69,7 +69,7 @@ final class ExceptionGroups {
             .filter(entry -> entry.value().exception().equals(exception))
             .limit(MAX_SHOWN_MESSAGES)
             .toList();
-    if (shown.isEmpty() || shown.get(0).count() >= count) {
+    if (shown.isEmpty() || shown.getFirst().count() >= count) {
       return List.of();
     }
     var rows = new ArrayList<String>();

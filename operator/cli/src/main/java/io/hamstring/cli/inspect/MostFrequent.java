@@ -54,7 +54,7 @@ final class MostFrequent<K, V> {
     return entries
         .compute(
             key,
-            (same, entry) ->
+            (_, entry) ->
                 entry == null
                     ? new Entry<>(firstValue.get(), 1, !hasForgotten)
                     : new Entry<>(entry.value(), entry.count() + 1, entry.isComplete()))

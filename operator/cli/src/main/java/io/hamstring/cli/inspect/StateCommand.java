@@ -89,7 +89,7 @@ public final class StateCommand implements Callable<Integer> {
   }
 
   private Predicate<byte[]> wantedKeys() {
-    return key == null ? any -> true : new WantedKey(key);
+    return key == null ? _ -> true : new WantedKey(key);
   }
 
   private static List<String> tableNames(WorkerSettings.Stage settings) {
@@ -116,7 +116,7 @@ public final class StateCommand implements Callable<Integer> {
                         "the topic %s does not exist, or --bootstrap-server points to a different Kafka cluster"
                             .formatted(name)));
     var rows = new TableRows(wantedKeys());
-    for (var range : reader.ranges(topic, partition -> 0, null)) {
+    for (var range : reader.ranges(topic, _ -> 0, null)) {
       reader.read(range, rows::apply);
     }
     rows.write(json::print);
@@ -129,7 +129,7 @@ public final class StateCommand implements Callable<Integer> {
       reader
           .describe(changelog)
           .ifPresentOrElse(
-              topic -> rangesByInput.put(input, reader.ranges(topic, partition -> 0, null)),
+              topic -> rangesByInput.put(input, reader.ranges(topic, _ -> 0, null)),
               () -> cluster.note("there is no changelog " + changelog));
     }
     if (rangesByInput.isEmpty()) {

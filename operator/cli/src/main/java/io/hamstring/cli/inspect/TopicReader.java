@@ -145,8 +145,7 @@ final class TopicReader implements AutoCloseable {
       consumer
           .offsetsForTimes(
               partitions.stream()
-                  .collect(
-                      Collectors.toMap(partition -> partition, partition -> since.toEpochMilli())))
+                  .collect(Collectors.toMap(partition -> partition, _ -> since.toEpochMilli())))
           .forEach(
               (partition, found) ->
                   starts.put(partition, found == null ? ends.get(partition) : found.offset()));
@@ -173,7 +172,7 @@ final class TopicReader implements AutoCloseable {
   private Map<TopicPartition, Long> stableEnds(String topic, List<TopicPartition> partitions) {
     var latest =
         partitions.stream()
-            .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+            .collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.latest()));
     var written = await(admin.listOffsets(latest).all());
     long deadline = System.nanoTime() + TRANSACTION_WAIT.toNanos();
     while (true) {

@@ -40,7 +40,7 @@ final class WantedKey implements Predicate<byte[]> {
   private static Optional<byte[]> unescaped(String text) {
     try {
       return Optional.of(new ObjectMapper().readValue('"' + text + '"', String.class))
-          .filter(value -> text.contains("\\"))
+          .filter(_ -> text.contains("\\"))
           .map(value -> value.getBytes(UTF_8));
     } catch (JsonProcessingException noJson) {
       return Optional.empty();

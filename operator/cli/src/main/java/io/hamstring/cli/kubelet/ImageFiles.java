@@ -95,7 +95,7 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
     }
     if (copies.size() > 1) {
       throw ambiguousScript(
-          "%s matches both %s and %s".formatted(word, copies.get(0), copies.get(1)));
+          "%s matches both %s and %s".formatted(word, copies.getFirst(), copies.get(1)));
     }
     if (exactCopy(inImage(word)).isEmpty()) {
       sidecars
@@ -103,9 +103,9 @@ record ImageFiles(Path folder, PodFolder pod, Container container) {
           .forEach(
               other ->
                   new ImageFiles(folder, pod, other)
-                      .requireNoOtherPath(inImage(word), copies.get(0)));
+                      .requireNoOtherPath(inImage(word), copies.getFirst()));
     }
-    return copies.get(0).toString();
+    return copies.getFirst().toString();
   }
 
   private void requireNoOtherPath(Path path, Path copy) {

@@ -55,6 +55,6 @@ record WorkerHeap(int javaRelease) {
         .matcher(options)
         .results()
         .mapToDouble(share -> Double.parseDouble(share.group(1)))
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 }

@@ -344,7 +344,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     current
         .obstacle()
-        .filter(obstacle -> !phase.isFinal())
+        .filter(_ -> !phase.isFinal())
         .or(() -> status.map(replay -> phase.id() + ": " + replay.message()))
         .ifPresent(this::progress);
     return phase == Replay.Phase.COMPLETED;

@@ -41,7 +41,7 @@ final class RequestWarnings {
         .filter(stage -> request.action().isRewind() && current.stage().equals(stage.name))
         .filter(stage -> stage.lookupTables != null && !stage.lookupTables.isEmpty())
         .map(
-            stage ->
+            _ ->
                 "reprocessed records see the latest rows of the stage's lookup tables, not the rows"
                     + " at their own time, so their results can differ from the original ones")
         .findFirst();
@@ -52,8 +52,7 @@ final class RequestWarnings {
             "the stage has several inputs, but replayed records report the dead-letter topic as"
                 + " their topic; code that distinguishes between inputs must use firstTopic(), or"
                 + " first_topic in Python")
-        .filter(
-            warning -> request.action() == ReplayRequest.Action.DEAD_LETTERS && inputs.size() > 1);
+        .filter(_ -> request.action() == ReplayRequest.Action.DEAD_LETTERS && inputs.size() > 1);
   }
 
   private static Optional<String> consequence(ReplayRequest request) {
@@ -98,7 +97,7 @@ final class RequestWarnings {
           current
               .history()
               .filter(replay -> replay.hasCompleted() && replay.hasContentOf(request))
-              .reduce((earlier, later) -> later)
+              .reduce((_, later) -> later)
               .map(
                   replay ->
                       ("the same request already completed at %s as %s; this would rewind the"

@@ -6,7 +6,7 @@ package io.hamstring.cli.runtime;
 public final class CleanUp implements AutoCloseable {
 
   private final Runnable action;
-  private final Thread hook = new Thread(this::runOnce, "clean-up");
+  private final Thread hook = Thread.ofPlatform().name("clean-up").unstarted(this::runOnce);
   private boolean isDue = true;
 
   public CleanUp(Runnable action) {

@@ -67,7 +67,7 @@ final class RunDiagnosis {
 
   /** The time since this run first saw the problem. */
   private Duration ageOf(String problem, Duration time) {
-    return time.minus(firstSeen.computeIfAbsent(problem, first -> time));
+    return time.minus(firstSeen.computeIfAbsent(problem, _ -> time));
   }
 
   /**

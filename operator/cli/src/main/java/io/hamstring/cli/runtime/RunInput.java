@@ -45,7 +45,7 @@ final class RunInput {
     this.format = format;
     for (var checked : files) {
       var topic = topicOf(checked.file(), topics, files.size());
-      filesByTopic.computeIfAbsent(topic, first -> new ArrayList<>()).add(checked);
+      filesByTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).add(checked);
       var prefix = files.size() == 1 ? "" : checked.file().path() + ": ";
       checked.content().notes().forEach(note -> notes.add(prefix + note));
       if (format == InputFormat.LINES && beginsWithRecord(checked.file())) {
@@ -78,7 +78,7 @@ final class RunInput {
       throw new IOException(
           "--input specifies the topic '%s', but %s".formatted(file.topic(), choice));
     }
-    return file.topic() == null ? topics.get(0) : file.topic();
+    return file.topic() == null ? topics.getFirst() : file.topic();
   }
 
   private static boolean beginsWithRecord(InputFile file) throws IOException {

@@ -44,7 +44,7 @@ final class TableInput {
     for (var file : files) {
       var topic = topicOf(file.topic());
       check(file.path(), pipelineFile);
-      filesByTopic.computeIfAbsent(topic, first -> new ArrayList<>()).add(file.path());
+      filesByTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).add(file.path());
     }
   }
 
@@ -61,13 +61,13 @@ final class TableInput {
           "--input: several lookup tables are named '%s'; specify one of their topics instead: %s"
               .formatted(name, String.join(", ", topics)));
     }
-    if (settings.writtenTopics().contains(topics.get(0))) {
+    if (settings.writtenTopics().contains(topics.getFirst())) {
       throw new IOException(
           ("--input: the lookup table '%s' is written by a stage of the pipeline; provide the"
                   + " input of that stage instead")
               .formatted(name));
     }
-    return topics.get(0);
+    return topics.getFirst();
   }
 
   private static void check(Path path, PipelineFile pipelineFile) throws IOException {

@@ -165,6 +165,9 @@ public final class StatusCommand implements Callable<Integer> {
               : "Specify a pipeline name to see its stages and recommended actions.");
       return;
     }
-    screens.get(0).lines(deployment -> StageVersion.read(client, deployment)).forEach(out::println);
+    screens
+        .getFirst()
+        .lines(deployment -> StageVersion.read(client, deployment))
+        .forEach(out::println);
   }
 }

@@ -198,13 +198,13 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
    */
   private List<PipelineCondition> problems() {
     var candidates = new ArrayList<PipelineCondition>();
-    condition("SpecValid").filter(valid -> is("SpecValid", "False")).ifPresent(candidates::add);
+    condition("SpecValid").filter(_ -> is("SpecValid", "False")).ifPresent(candidates::add);
     listOf(status().conditions).stream()
         .filter(condition -> !SUMMARIES.contains(condition.type) && "True".equals(condition.status))
         .forEach(candidates::add);
-    condition("Stalled").filter(stalled -> is("Stalled", "True")).ifPresent(candidates::add);
+    condition("Stalled").filter(_ -> is("Stalled", "True")).ifPresent(candidates::add);
     for (var type : List.of("Ready", "Healthy")) {
-      condition(type).filter(summary -> !is(type, "True")).ifPresent(candidates::add);
+      condition(type).filter(_ -> !is(type, "True")).ifPresent(candidates::add);
     }
     var listed = new HashSet<String>();
     var problems = new ArrayList<PipelineCondition>();
@@ -406,7 +406,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
   private static List<String> table(List<List<String>> rows) {
     var cells = rows.stream().map(row -> row.stream().map(PrintableText::of).toList()).toList();
     var format = new StringBuilder();
-    for (int column = 0; column < cells.get(0).size(); column++) {
+    for (int column = 0; column < cells.getFirst().size(); column++) {
       int width = 0;
       for (var row : cells) {
         width = Math.max(width, row.get(column).length());

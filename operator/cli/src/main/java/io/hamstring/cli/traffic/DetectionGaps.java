@@ -55,7 +55,7 @@ final class DetectionGaps {
     lines++;
     var code = DnsFields.responseCode(line);
     outcomesBySource
-        .computeIfAbsent(source, first -> EnumSet.noneOf(Outcome.class))
+        .computeIfAbsent(source, _ -> EnumSet.noneOf(Outcome.class))
         .add(Outcome.of(code));
     withoutCode += code.isEmpty() && !line.hasNonNull(DnsFields.RESPONSE_CODE) ? 1 : 0;
     withoutType += line.hasNonNull(DnsFields.RECORD_TYPE) ? 0 : 1;
@@ -71,7 +71,7 @@ final class DetectionGaps {
             unknownByField.merge(
                 value.field(),
                 new Unknown(1, number, value),
-                (known, next) -> new Unknown(known.count + 1, known.firstLine, known.first)));
+                (known, _) -> new Unknown(known.count + 1, known.firstLine, known.first)));
   }
 
   /** Notes on what cannot be detected in this log, each with a remedy. */

@@ -263,6 +263,6 @@ record KafkaUsage(
   }
 
   private boolean isAudit(RequiredTopic topic) {
-    return topic.name().equals(pipeline.stages().get(0).settings().audit().topic());
+    return topic.name().equals(pipeline.stages().getFirst().settings().audit().topic());
   }
 }

@@ -25,7 +25,7 @@ public final class ConfigEntries {
 
   /** Sets one key of a Secret or ConfigMap, and keeps its other keys. */
   public void put(Source source, String key, String value) {
-    bySource.computeIfAbsent(source, first -> new TreeMap<>()).put(key, value.getBytes(UTF_8));
+    bySource.computeIfAbsent(source, _ -> new TreeMap<>()).put(key, value.getBytes(UTF_8));
   }
 
   public Optional<String> text(Source source, String key) {

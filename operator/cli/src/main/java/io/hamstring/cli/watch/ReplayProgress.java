@@ -67,7 +67,7 @@ public final class ReplayProgress {
           if (!move.offset.equals(move.formerOffset)) {
             offsets.computeIfPresent(
                 new TopicPartition(move.topic, move.partition),
-                (partition, first) -> Math.max(move.offset, move.formerOffset));
+                (_, _) -> Math.max(move.offset, move.formerOffset));
           }
         }
         positions.put(status.stage, offsets);

@@ -30,7 +30,7 @@ public record RunStart(
     var first = new HashMap<>(ends);
     for (var ofStage : positions.values()) {
       ofStage.forEach(
-          (partition, offset) -> first.computeIfPresent(partition, (p, o) -> Math.min(o, offset)));
+          (partition, offset) -> first.computeIfPresent(partition, (_, o) -> Math.min(o, offset)));
     }
     return first;
   }

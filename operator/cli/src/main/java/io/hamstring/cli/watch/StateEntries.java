@@ -55,8 +55,7 @@ public final class StateEntries {
     }
     var key = Arrays.copyOfRange(stored, 1, stored.length);
     if (isWanted.test(key)) {
-      entries.compute(
-          new EntryKey(key, input, record.partition()), (same, earlier) -> record.value());
+      entries.compute(new EntryKey(key, input, record.partition()), (_, _) -> record.value());
     }
   }
 

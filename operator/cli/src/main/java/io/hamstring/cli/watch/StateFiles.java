@@ -50,7 +50,7 @@ public final class StateFiles implements AutoCloseable {
         Files.deleteIfExists(file(name));
         tablesByTopic
             .computeIfAbsent(
-                table.topic(), topic -> new Table(new TableRows(key -> true), new ArrayList<>()))
+                table.topic(), _ -> new Table(new TableRows(_ -> true), new ArrayList<>()))
             .names()
             .add(name);
       }
@@ -88,7 +88,7 @@ public final class StateFiles implements AutoCloseable {
     if (changelog != null) {
       var entries =
           entriesByStage.computeIfAbsent(
-              changelog.stage(), stage -> new StateEntries(stage, key -> true));
+              changelog.stage(), stage -> new StateEntries(stage, _ -> true));
       changed.put(changelog.stage(), entries::write);
     }
     var table = tablesByTopic.get(topic);

@@ -48,7 +48,7 @@ public final class TableRows {
     if (record.key() != null && isWanted.test(record.key())) {
       rows.compute(
           record.key(),
-          (key, earlier) ->
+          (_, earlier) ->
               new Row(
                   record.value(),
                   record.timestamp(),

@@ -95,7 +95,7 @@ public final class YamlReader {
     if (documents.size() > 1) {
       throw new IOException(file + " has several YAML documents; keep only the configuration");
     }
-    return documents.isEmpty() ? MissingNode.getInstance() : documents.get(0);
+    return documents.isEmpty() ? MissingNode.getInstance() : documents.getFirst();
   }
 
   private List<YamlDocument> documents(InputStream content) throws IOException {

@@ -92,7 +92,7 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
     }
     if (snapshot.stage().settings().enabled()) {
       detectors
-          .computeIfAbsent(stage, first -> new FrozenWorkerDetector())
+          .computeIfAbsent(stage, _ -> new FrozenWorkerDetector())
           .onPolled(snapshot)
           .forEach(pod -> suspect(snapshot, pod));
     } else {
@@ -171,7 +171,7 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
 
     void next() {
       Optional<StageSnapshot> snapshot =
-          ErrorBoundary.call(stage.pipeline(), this::snapshotIfOpen, bug -> Optional.empty());
+          ErrorBoundary.call(stage.pipeline(), this::snapshotIfOpen, _ -> Optional.empty());
       if (snapshot.isEmpty()) {
         detector.end(suspicion);
         suspects--;
@@ -180,7 +180,7 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
       CompletableFuture.completedFuture(snapshot.get())
           .thenCompose(this::ask)
           .whenCompleteAsync(
-              (progress, noAnswer) -> onChecked(Optional.ofNullable(progress)), thread::execute);
+              (progress, _) -> onChecked(Optional.ofNullable(progress)), thread::execute);
     }
 
     private Optional<StageSnapshot> snapshotIfOpen() {
@@ -201,7 +201,7 @@ final class FrozenWorkerMonitor implements Heartbeats.Listener {
       var partitions = snapshot.partitionsOf(suspicion.pod());
       return askWitnesses(snapshot)
           .thenComposeAsync(
-              witness -> stages.readProgress(snapshot.stage(), partitions), thread::execute);
+              _ -> stages.readProgress(snapshot.stage(), partitions), thread::execute);
     }
 
     /** A report that cannot be read is an answer too, and no evidence against its worker. */

@@ -31,7 +31,7 @@ record GroupProgressReader(Admin admin, int timeoutMs) {
             .collect(
                 Collectors.toMap(
                     partition -> new TopicPartition(partition.topic(), partition.number()),
-                    partition -> OffsetSpec.latest()));
+                    _ -> OffsetSpec.latest()));
     var ends =
         admin.listOffsets(
             latest, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED).timeoutMs(timeoutMs));

@@ -26,6 +26,6 @@ final class SharedApiVersions extends ApiVersions {
             answer.allSupportedApiVersions(),
             answer.supportedFeatures(),
             answer.finalizedFeatures());
-    super.update(node, BY_CONTENT.computeIfAbsent(content, first -> answer));
+    super.update(node, BY_CONTENT.computeIfAbsent(content, _ -> answer));
   }
 }

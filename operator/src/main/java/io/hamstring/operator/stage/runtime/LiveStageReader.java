@@ -113,7 +113,7 @@ record LiveStageReader(TelemetryConfig config) {
             worker -> {
               var report =
                   Optional.ofNullable(worker.report())
-                      .filter(any -> worker.hasFreshReport(now, maxAge));
+                      .filter(_ -> worker.hasFreshReport(now, maxAge));
               var withLag =
                   report.stream()
                       .flatMap(fresh -> fresh.partitions().stream())

@@ -45,7 +45,7 @@ final class OffsetGate {
     if (history.obstacle().isPresent() || skipsCheck) {
       return history.obstacle();
     }
-    var since = requestedAt.computeIfAbsent(stage, first -> now);
+    var since = requestedAt.computeIfAbsent(stage, _ -> now);
     var isInDoubt =
         history.isUnchecked() && telemetry.of(stage).isEmpty()
             || history.mayExpireSoon(now)

@@ -166,7 +166,7 @@ public record PipelineApplier(
     var feeders = feedersOf(planned, stages);
     return planned
         .live()
-        .filter(live -> !feeders.equals(stored.feeders()))
+        .filter(_ -> !feeders.equals(stored.feeders()))
         .map(live -> configMap(live.object(), planned, stored.with(feeders)));
   }
 

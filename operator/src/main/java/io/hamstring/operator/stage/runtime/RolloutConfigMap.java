@@ -123,6 +123,6 @@ record RolloutConfigMap(Map<String, String> entries) {
   Optional<PodTemplateSpec> fallbackWith(String hash) {
     return fallbackHash()
         .filter(own -> own.equals(hash))
-        .map(same -> PodTemplates.fromJson(entries.get(FALLBACK)));
+        .map(_ -> PodTemplates.fromJson(entries.get(FALLBACK)));
   }
 }

@@ -37,7 +37,7 @@ public final class FaultyStage implements RecordProcessor {
   private static Predicate<String> matcherOf(StageContext context, String setting) {
     return context.config().get(setting) instanceof String pattern
         ? Pattern.compile(pattern).asPredicate()
-        : value -> false;
+        : _ -> false;
   }
 
   @Override

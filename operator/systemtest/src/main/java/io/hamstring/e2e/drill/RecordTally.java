@@ -27,7 +27,7 @@ public final class RecordTally {
 
   public void addOutput(int id) {
     if (outputs.merge(id, 1, Integer::sum) == 1 && id < sentAt.size()) {
-      slowest = Math.max(slowest, sentAt.get(sentAt.size() - 1) - sentAt.get(id));
+      slowest = Math.max(slowest, sentAt.getLast() - sentAt.get(id));
     }
   }
 
@@ -47,14 +47,14 @@ public final class RecordTally {
         sentAt.size(),
         slowestMillis,
         waiting.size(),
-        waiting.isEmpty() ? 0 : (int) Math.round(now - sentAt.get(waiting.get(0))),
-        waiting.isEmpty() ? -1 : waiting.get(0),
+        waiting.isEmpty() ? 0 : (int) Math.round(now - sentAt.get(waiting.getFirst())),
+        waiting.isEmpty() ? -1 : waiting.getFirst(),
         waiting.size() < 2 ? 0 : (int) Math.round(now - sentAt.get(waiting.get(1))),
         deadLetters.size(),
         ids(id -> deadLetters.contains(id) && !outputs.containsKey(id)).size(),
         repeated.size(),
-        repeated.isEmpty() ? -1 : repeated.get(0),
-        repeated.isEmpty() ? -1 : repeated.get(repeated.size() - 1),
+        repeated.isEmpty() ? -1 : repeated.getFirst(),
+        repeated.isEmpty() ? -1 : repeated.getLast(),
         ids(id -> outputs.getOrDefault(id, 0) > 2).size());
   }
 

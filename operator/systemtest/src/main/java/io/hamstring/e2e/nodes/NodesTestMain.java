@@ -57,7 +57,7 @@ public final class NodesTestMain implements Callable<Integer> {
                       ? BrokerDrill.schedule(drillRuns)
                       : FaultSchedule.draw(seed, minutes * 60),
                   fault -> System.out.println(Timeline.describe(fault))),
-              () -> pipelines.getStore().list().get(0).getStatus().conditions,
+              () -> pipelines.getStore().list().getFirst().getStatus().conditions,
               clock);
       var problems =
           new ArrayList<>(

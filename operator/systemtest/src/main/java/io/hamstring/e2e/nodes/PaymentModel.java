@@ -59,6 +59,6 @@ final class PaymentModel {
   }
 
   private Account account(String name) {
-    return accounts.computeIfAbsent(name, first -> new Account());
+    return accounts.computeIfAbsent(name, _ -> new Account());
   }
 }

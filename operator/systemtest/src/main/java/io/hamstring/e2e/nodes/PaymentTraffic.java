@@ -73,7 +73,7 @@ public final class PaymentTraffic implements AutoCloseable {
     model.onSent(account, payment);
     producer.send(
         new ProducerRecord<>(INPUT, account, Long.toString(payment)),
-        (written, failure) -> {
+        (_, failure) -> {
           if (failure == null) {
             acknowledgedAt.put(payment, clock.getAsDouble());
           } else {

@@ -98,7 +98,7 @@ final class FleetBenchmark {
     edits.sort(Comparator.comparingLong(TimedEdit::millis).reversed());
     out.println("median " + edits.get(EDITS / 2).describe());
     edits.stream().limit(3).forEach(edit -> out.println("slow " + edit.describe()));
-    limits.check("from an edit to its Deployment, slowest, ms", edits.get(0).millis(), 5_000);
+    limits.check("from an edit to its Deployment, slowest, ms", edits.getFirst().millis(), 5_000);
   }
 
   private void grow() {
@@ -246,7 +246,7 @@ final class FleetBenchmark {
     var found = admin.describeTransactions(List.of(worker.id().transactionalId())).all();
     return found
         .toCompletionStage()
-        .handle((known, failure) -> failure == null)
+        .handle((_, failure) -> failure == null)
         .toCompletableFuture()
         .join();
   }

@@ -36,7 +36,7 @@ record GroupJoiner(String broker) {
     try (var socket = new Socket(address.getHost(), address.getPort())) {
       socket.setSoTimeout(TIMEOUT_MS);
       Waiting.until(
-          "the partitions of " + workers.get(0).id().pipeline(),
+          "the partitions of " + workers.getFirst().id().pipeline(),
           Duration.ofMillis(100),
           () -> {
             waiting.removeIf(heartbeat -> getsPartition(socket, heartbeat));

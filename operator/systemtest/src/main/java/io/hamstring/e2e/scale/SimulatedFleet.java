@@ -53,7 +53,7 @@ record SimulatedFleet(
             .apps()
             .deployments()
             .inNamespace(FleetSpecs.NAMESPACE)
-            .withName(KubernetesNames.of(name, FleetSpecs.STAGES.get(0)));
+            .withName(KubernetesNames.of(name, FleetSpecs.STAGES.getFirst()));
     Waiting.until(
         "the edit of " + name,
         Duration.ofMillis(20),
@@ -86,7 +86,7 @@ record SimulatedFleet(
     return new SimulatedWorker(
         new Incarnation(FleetSpecs.NAMESPACE, pipeline, stage.name, pod, 1),
         stage.group,
-        stage.topics.get(0),
+        stage.topics.getFirst(),
         new InetSocketAddress(
             "127.%d.%d.%d".formatted(1 + number / 256, number % 256, position),
             servers.sharedPort() + (isKillable ? 1 : 0)));

@@ -37,7 +37,7 @@ record SimulatedWorker(Incarnation id, String group, String input, InetSocketAdd
         .endPort()
         .endContainer()
         .endSpec()
-        .withStatus(runningStatus(template.getSpec().getContainers().get(0)))
+        .withStatus(runningStatus(template.getSpec().getContainers().getFirst()))
         .build();
   }
 

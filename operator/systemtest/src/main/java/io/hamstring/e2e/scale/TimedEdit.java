@@ -21,7 +21,7 @@ record TimedEdit(int number, long millis, long patchMillis, double pauseMillis, 
 
     /** The first line of {@code /proc/stat} has eight times, of which the fourth is idle time. */
     static Ticks read() throws IOException {
-      var line = Files.readAllLines(Path.of("/proc/stat")).get(0);
+      var line = Files.readAllLines(Path.of("/proc/stat")).getFirst();
       var times = Arrays.stream(line.split(" +")).skip(1).limit(8).mapToLong(Long::parseLong);
       var values = times.toArray();
       return new Ticks(values[3], Arrays.stream(values).sum());

@@ -13,7 +13,7 @@ public final class Waiting {
   private Waiting() {}
 
   public static void until(String what, Duration interval, BooleanSupplier condition) {
-    forValue(what, interval, () -> Optional.of(what).filter(any -> condition.getAsBoolean()));
+    forValue(what, interval, () -> Optional.of(what).filter(_ -> condition.getAsBoolean()));
   }
 
   public static <T> T forValue(String what, Duration interval, Supplier<Optional<T>> attempt) {

@@ -52,11 +52,11 @@ record BriefPipelines(KubernetesClient client) {
     var objects =
         client.resourceList(
             names.stream()
-                .map(name -> OBJECTS.formatted(name, name.equals(names.get(0)) ? 1 : 0))
+                .map(name -> OBJECTS.formatted(name, name.equals(names.getFirst()) ? 1 : 0))
                 .collect(Collectors.joining("---\n")));
     objects.create();
     Waiting.until(
-        "the worker of " + names.get(0), POLL_INTERVAL, () -> isReady(find(names.get(0))));
+        "the worker of " + names.getFirst(), POLL_INTERVAL, () -> isReady(find(names.getFirst())));
     names.forEach(
         name -> Waiting.until("a poll of " + name, POLL_INTERVAL, () -> isPolled(find(name))));
     objects.delete();

@@ -42,7 +42,7 @@ final class Sampler {
     for (var watched : pods) {
       var name = watched.name();
       var status = watched.pod().getStatus();
-      var jvm = ContainerProcess.of(status.getContainerStatuses().get(0));
+      var jvm = ContainerProcess.of(status.getContainerStatuses().getFirst());
       addProcess(name, jvm);
       add(
           name,
@@ -69,8 +69,7 @@ final class Sampler {
 
   private void add(String subject, Quantity quantity, long value) {
     trends
-        .computeIfAbsent(
-            subject + quantity, first -> new Trend(subject, quantity, new ArrayList<>()))
+        .computeIfAbsent(subject + quantity, _ -> new Trend(subject, quantity, new ArrayList<>()))
         .samples()
         .add(value);
   }

@@ -136,7 +136,7 @@ public final class SoakMain implements Callable<Integer> {
   private static boolean read(PaymentTraffic traffic) {
     traffic.read(Duration.ofMillis(50));
     if (!traffic.problems().isEmpty()) {
-      throw new IllegalStateException(traffic.problems().get(0));
+      throw new IllegalStateException(traffic.problems().getFirst());
     }
     return traffic.isComplete();
   }

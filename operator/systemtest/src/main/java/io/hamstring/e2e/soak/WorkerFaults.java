@@ -29,7 +29,7 @@ record WorkerFaults(WatchedPod worker, Admin admin, String bootstrapServers) {
     var before = worker.report();
     var group = Incarnation.consumerGroup(before.namespace(), before.pipeline(), before.stage());
     switch (number % 12) {
-      case 1, 5, 9 -> borrowPartitions(group, before.partitions().get(0).topic());
+      case 1, 5, 9 -> borrowPartitions(group, before.partitions().getFirst().topic());
       // Fence the producer rarely, in only one of twelve faults. After being fenced three times in
       // five minutes, a worker would suspect that another worker uses its ID, and pause.
       case 2 -> join(admin.fenceProducers(List.of(before.transactionalId())).all());

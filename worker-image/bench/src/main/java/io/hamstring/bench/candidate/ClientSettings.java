@@ -48,7 +48,7 @@ public record ClientSettings(Map<String, String> consumer, Map<String, String> p
             .from(topic)
             .stateFolder(folder)
             .clientProperties(Map.of(REPORTERS, Observer.class.getName()))
-            .start((record, output) -> {});
+            .start((_, _) -> {});
     try (processor) {
       await().atMost(Duration.ofMinutes(1)).until(() -> OBSERVED.size() == 2);
     }

@@ -37,19 +37,19 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
 
   /** A {@link RecordProcessor} with default settings. */
   public static Candidate mapping(UnaryOperator<byte[]> function) {
-    return new LibraryCandidate(DEFAULT, (builder, task) -> builder.start(processor(function)));
+    return new LibraryCandidate(DEFAULT, (builder, _) -> builder.start(processor(function)));
   }
 
   /** A {@link RecordProcessor} with another commit interval. */
   public static Candidate mapping(String name, Duration interval, UnaryOperator<byte[]> function) {
     return new LibraryCandidate(
-        name, (builder, task) -> builder.commitInterval(interval).start(processor(function)));
+        name, (builder, _) -> builder.commitInterval(interval).start(processor(function)));
   }
 
   /** A {@link RecordProcessor} that processes up to {@code records} records at the same time. */
   public static Candidate parallel(UnaryOperator<byte[]> function, int records) {
     return new LibraryCandidate(
-        PARALLEL, (builder, task) -> builder.parallelRecords(records).start(processor(function)));
+        PARALLEL, (builder, _) -> builder.parallelRecords(records).start(processor(function)));
   }
 
   /**
@@ -74,7 +74,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
 
   /** Counts the records of each key in the state store, with default settings. */
   public static Candidate counting() {
-    return counting((value, count) -> count);
+    return counting((_, count) -> count);
   }
 
   /**
@@ -83,7 +83,7 @@ public record LibraryCandidate(String name, Starter starter) implements Candidat
   public static LibraryCandidate counting(BinaryOperator<byte[]> result) {
     return new LibraryCandidate(
         DEFAULT,
-        (builder, task) ->
+        (builder, _) ->
             builder.startWithState(
                 (record, store, output) -> {
                   var count = Work.increment(store.get(record.key()));

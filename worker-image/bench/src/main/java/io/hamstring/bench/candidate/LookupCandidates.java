@@ -35,7 +35,7 @@ public record LookupCandidates(Merchants merchants, ClientSettings clients) {
   public Candidate table() {
     return new LibraryCandidate(
         TABLE,
-        (builder, task) ->
+        (builder, _) ->
             builder.lookupTable(TABLE, merchants.topic()).start(new WithTable(merchants)));
   }
 
@@ -43,7 +43,7 @@ public record LookupCandidates(Merchants merchants, ClientSettings clients) {
   public Candidate hashMap() {
     return new LibraryCandidate(
         HASH_MAP,
-        (builder, task) -> {
+        (builder, _) -> {
           var rows = new HashMap<String, String>();
           for (int order = 0; order < merchants.rows(); order++) {
             var row = merchants.rowFor(order);
@@ -76,7 +76,7 @@ public record LookupCandidates(Merchants merchants, ClientSettings clients) {
                         Consumed.with(Serdes.String(), Serdes.String()),
                         Materialized.<String, String>as(Stores.inMemoryKeyValueStore(TABLE))
                             .withCachingDisabled()),
-                    (key, order) -> merchants.keyFor(order),
+                    (_, order) -> merchants.keyFor(order),
                     (order, category) -> Merchants.withCategory(order, category));
     return new StreamsCandidate(StreamsCandidate.PREFIX + 1, 1, COMMIT_INTERVAL, join, clients);
   }

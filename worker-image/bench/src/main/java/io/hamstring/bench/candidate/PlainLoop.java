@@ -132,7 +132,7 @@ public record PlainLoop(
 
   private Map<String, Object> producerProperties(CopyTask task, int thread) {
     var properties = clients.producerOf(task, transactional);
-    properties.computeIfPresent("transactional.id", (setting, id) -> id + "-" + thread);
+    properties.computeIfPresent("transactional.id", (_, id) -> id + "-" + thread);
     return properties;
   }
 

@@ -38,7 +38,7 @@ public record StreamsCandidate(
   }
 
   public static Step mapping(UnaryOperator<byte[]> function) {
-    return (builder, input) -> input.mapValues(value -> function.apply(value));
+    return (_, input) -> input.mapValues(value -> function.apply(value));
   }
 
   /**

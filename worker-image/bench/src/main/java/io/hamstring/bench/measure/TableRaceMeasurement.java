@@ -98,7 +98,7 @@ public record TableRaceMeasurement(
       return;
     }
     var failure = new AtomicReference<Exception>();
-    writer.send(record, (written, thrown) -> failure.set(thrown));
+    writer.send(record, (_, thrown) -> failure.set(thrown));
     writer.flush();
     if (failure.get() != null) {
       throw new IllegalStateException("cannot write to " + record.topic(), failure.get());

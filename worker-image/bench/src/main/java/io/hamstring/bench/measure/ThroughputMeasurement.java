@@ -167,7 +167,7 @@ public final class ThroughputMeasurement implements AutoCloseable {
       throw new IllegalStateException("there were too few commits; use more --seconds");
     }
     var first = samples.get(1);
-    var last = samples.get(samples.size() - 1);
+    var last = samples.getLast();
     return (last.records - first.records) * 1e9 / (last.nanos - first.nanos);
   }
 

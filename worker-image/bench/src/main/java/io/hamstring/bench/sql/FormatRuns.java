@@ -96,7 +96,7 @@ public final class FormatRuns implements AutoCloseable {
     server.query(
         SqlRuns.DATABASE,
         "CREATE TABLE payments (number bigint, token uuid, amount numeric, paid timestamptz, note text)");
-    try (var schemas = new SchemaCache(new RegistryClient(access(), file -> ""), TIMEOUT)) {
+    try (var schemas = new SchemaCache(new RegistryClient(access(), _ -> ""), TIMEOUT)) {
       var schema = schemas.byId(1);
       for (var format : Format.values()) {
         broker.createTopic(format.name(), PARTITIONS);

@@ -25,7 +25,7 @@ final class FullBatches {
   List<List<byte[]>> add(Iterable<ConsumerRecord<byte[], byte[]>> polled) {
     var ready = new ArrayList<List<byte[]>>();
     for (var record : polled) {
-      var batch = incomplete.computeIfAbsent(record.partition(), partition -> new ArrayList<>());
+      var batch = incomplete.computeIfAbsent(record.partition(), _ -> new ArrayList<>());
       batch.add(record.value());
       remainingRecords--;
       if (batch.size() == batchSize) {

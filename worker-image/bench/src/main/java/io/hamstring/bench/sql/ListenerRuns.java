@@ -44,8 +44,7 @@ public record ListenerRuns(SqlRuns runs) {
   public double sink(String group) throws IOException {
     var inserts = new TimedInserts(runs.records());
     var service = service(inserts);
-    var sink =
-        JdbcSink.ofRecords(runs.pool(), (record, connection) -> service.accept(record.text()));
+    var sink = JdbcSink.ofRecords(runs.pool(), (record, _) -> service.accept(record.text()));
     var processor =
         ExactlyOnceProcessor.builder(runs.broker().servers(), group)
             .from(SqlRuns.TOPIC)
@@ -59,7 +58,7 @@ public record ListenerRuns(SqlRuns runs) {
     var transactional = new TransactionTemplate(new JdbcTransactionManager(runs.pool()));
     return value ->
         transactional.executeWithoutResult(
-            status -> inserts.count(jdbc.update("INSERT INTO payments VALUES (?)", value)));
+            _ -> inserts.count(jdbc.update("INSERT INTO payments VALUES (?)", value)));
   }
 
   private double measure(TimedInserts inserts, Runnable stop) {

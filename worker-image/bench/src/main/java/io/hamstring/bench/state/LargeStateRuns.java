@@ -165,7 +165,7 @@ public final class LargeStateRuns {
     if (!filledBySize.containsKey(size)) {
       var stage = new DeduplicationStage(kafka, folder);
       stage.send(size);
-      stage.process(builds.get(0).inPod(POD_MIB));
+      stage.process(builds.getFirst().inPod(POD_MIB));
       filledBySize.put(size, stage);
     }
     return filledBySize.get(size);

@@ -151,7 +151,7 @@ public final class BenchBroker implements AutoCloseable {
     var failure = new AtomicReference<Exception>();
     try (var producer = producer(20)) {
       for (int i = 0; i < count; i++) {
-        producer.send(records.apply(i), (written, thrown) -> failure.compareAndSet(null, thrown));
+        producer.send(records.apply(i), (_, thrown) -> failure.compareAndSet(null, thrown));
       }
     }
     if (failure.get() != null) {

@@ -71,7 +71,7 @@ record WarmChains(
     for (var stage : ChainStage.values()) {
       figures.accept(cpu + ", " + stage.id(), cpuTimes.get(stage.ordinal()).toNanos() / count);
     }
-    figures.accept(cpu + ", broker", cpuTimes.get(cpuTimes.size() - 1).toNanos() / count);
+    figures.accept(cpu + ", broker", cpuTimes.getLast().toNanos() / count);
     figures.accept(
         chain.name + ": bytes in Kafka per line", (kafka.storedBytes() - bytesBefore) / count);
     figures.accept(chain.name + ": MiB of the largest worker", stages.peakMemory().getMax());

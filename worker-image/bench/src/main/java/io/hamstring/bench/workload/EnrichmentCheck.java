@@ -16,7 +16,7 @@ public final class EnrichmentCheck implements OutputCheck {
 
   /** Creates a check that expects the added field to be the order's {@code itemCount}. */
   public EnrichmentCheck(Input input) {
-    this(input, id -> "\"itemCount\":" + Orders.ITEMS);
+    this(input, _ -> "\"itemCount\":" + Orders.ITEMS);
   }
 
   /** Expects the JSON field that {@code addedField} returns for the order's ID. */

@@ -35,13 +35,13 @@ public record ReplayLimits(long floor, List<Long> skipped) {
       return new ReplayLimits(afterLastPoisonRecord, List.of());
     }
     var numbers = Stream.of(found.get().group().split(",")).map(Long::valueOf).toList();
-    return new ReplayLimits(numbers.get(0), numbers.subList(1, numbers.size()));
+    return new ReplayLimits(numbers.getFirst(), numbers.subList(1, numbers.size()));
   }
 
   public ReplayLimits skipping(long offset) {
     var all = new ArrayList<>(skipped);
     all.add(offset);
-    long newFloor = all.size() > MAX_SKIPPED ? all.remove(0) + 1 : floor;
+    long newFloor = all.size() > MAX_SKIPPED ? all.removeFirst() + 1 : floor;
     return new ReplayLimits(newFloor, List.copyOf(all));
   }
 

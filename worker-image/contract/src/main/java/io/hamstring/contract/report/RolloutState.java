@@ -98,7 +98,7 @@ public record RolloutState(String accepted, Baseline baseline, TrialPolicy polic
    */
   public static RolloutState read(UnaryOperator<String> entries) {
     var flagged = new EnumMap<>(FLAGS);
-    flagged.replaceAll((flag, key) -> entries.apply(key).strip());
+    flagged.replaceAll((_, key) -> entries.apply(key).strip());
     var version =
         flagged.values().stream().filter(value -> !value.isEmpty()).findFirst().orElse("");
     flagged.values().removeIf(value -> value.isEmpty() || !value.equals(version));

@@ -89,7 +89,7 @@ record BadRequest(Fault fault, String remedy) {
       return Optional.of(OF_ALERT);
     }
     return Optional.of(ofReceiver("free shards in Elasticsearch, or raise its limit"))
-        .filter(limit -> body.contains("shards open"));
+        .filter(_ -> body.contains("shards open"));
   }
 
   private static BadRequest ofReceiver(String remedy) {

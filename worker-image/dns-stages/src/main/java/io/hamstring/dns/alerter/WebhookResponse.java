@@ -39,7 +39,7 @@ record WebhookResponse(int status, HttpHeaders headers, String body) {
                     bytes ->
                         start.write(
                             bytes, 0, Math.min(bytes.length, MAX_BODY_BYTES - start.size())))),
-        end -> new WebhookResponse(info.statusCode(), info.headers(), start.toString(UTF_8)));
+        _ -> new WebhookResponse(info.statusCode(), info.headers(), start.toString(UTF_8)));
   }
 
   boolean isSuccess() {

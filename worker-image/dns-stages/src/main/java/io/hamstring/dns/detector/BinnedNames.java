@@ -21,8 +21,8 @@ final class BinnedNames {
    * a name, the returned query uses it as both its name hash and its content hash.
    */
   static List<WeighedQuery> read(ValueReader in) {
-    var bins = in.getList(reader -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
-    var names = in.getList(reader -> new Name(in.getInt(), in.getInt()));
+    var bins = in.getList(_ -> new Bin(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
+    var names = in.getList(_ -> new Name(in.getInt(), in.getInt()));
     var queries = new ArrayList<WeighedQuery>();
     for (var bin : bins) {
       long number = Math.floorDiv(bin.first, BIN_MICROS);

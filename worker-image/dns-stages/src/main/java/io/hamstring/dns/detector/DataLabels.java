@@ -130,10 +130,10 @@ final class DataLabels {
    * rather than a word or a numbered host.
    */
   boolean beginsWithShortCode() {
-    if (labels.isEmpty() || labels.get(0).length() >= MIN_LABEL) {
+    if (labels.isEmpty() || labels.getFirst().length() >= MIN_LABEL) {
       return false;
     }
-    var first = labels.get(0);
+    var first = labels.getFirst();
     return DIGIT.matchesAllOf(first)
         || hasLetterAfterDigit(first)
         || first.length() >= 3 && LETTER.matchesAllOf(first) && model.looksEncoded(first);

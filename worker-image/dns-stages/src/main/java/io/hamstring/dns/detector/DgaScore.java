@@ -110,7 +110,7 @@ final class DgaScore {
 
   /** A rough measure of what one domain adds to the log-odds. */
   static double suspicion(MissingDomain domain) {
-    return LOG_ODDS_PER_SURPLUS + Math.max(0, Math.min(MAX_LOG_ODDS, domain.logOdds()));
+    return LOG_ODDS_PER_SURPLUS + Math.clamp(domain.logOdds(), 0, MAX_LOG_ODDS);
   }
 
   private static double surplus(List<MissingDomain> missing, VisitedSites.Count visited) {

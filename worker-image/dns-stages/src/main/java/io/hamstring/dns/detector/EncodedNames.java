@@ -71,7 +71,7 @@ final class EncodedNames implements StateValue {
     boolean isBinned = in.version() == 1;
     var queries = isBinned ? BinnedNames.read(in) : in.getList(WeighedQuery::read);
     var lines = in.getList(EvidenceLine::read);
-    long newest = isBinned ? lines.get(lines.size() - 1).time() : in.getLong();
+    long newest = isBinned ? lines.getLast().time() : in.getLong();
     return new EncodedNames(queries, lines, new EvidenceClock(newest, allowedLateness));
   }
 
@@ -122,7 +122,7 @@ final class EncodedNames implements StateValue {
             isNewAnswer ? Math.max(WEIGHT_OF_NEW_ANSWER, name.data().length()) : weight.weight(),
             weight.polls() && !isKnownName));
     if (lines.size() == MAX_LINES) {
-      lines.remove(0);
+      lines.removeFirst();
     }
     lines.add(line);
     return Optional.of(heaviestWindow(time, weight.polls()));

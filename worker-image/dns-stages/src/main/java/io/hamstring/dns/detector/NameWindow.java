@@ -16,11 +16,11 @@ record NameWindow(long weight, List<WeighedQuery> queries, List<EvidenceLine> re
 
   /** The time of the first query, in microseconds since 1970. */
   long first() {
-    return queries.get(0).time;
+    return queries.getFirst().time;
   }
 
   long last() {
-    return queries.get(queries.size() - 1).time;
+    return queries.getLast().time;
   }
 
   /** The number of different names. */

@@ -55,7 +55,7 @@ final class ZeekJson implements JsonFormat {
     }
     boolean isDns =
         Json.text(record, "_path")
-            .filter(path -> !hasQuery)
+            .filter(_ -> !hasQuery)
             .map(path -> path.startsWith("dns"))
             .orElse(hasQuery || !record.has("method"));
     var names = isDns ? DNS : OTHER;

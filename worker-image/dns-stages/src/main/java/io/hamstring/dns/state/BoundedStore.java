@@ -48,9 +48,9 @@ public record BoundedStore(StateStore store, StateLimit limit) {
   <V> void forEach(String prefix, Function<ValueReader, V> reader, Consumer<V> visitor) {
     store.forEach(
         bytes(prefix),
-        (key, value) -> {
+        (_, value) -> {
           var in = new ValueReader(value);
-          readHeader(in).ifPresent(header -> visitor.accept(reader.apply(in)));
+          readHeader(in).ifPresent(_ -> visitor.accept(reader.apply(in)));
         });
   }
 

@@ -101,7 +101,7 @@ enum AvroMeaning {
     var fields = schema.getFields();
     return "io.debezium.data.VariableScaleDecimal".equals(schema.getFullName())
         && fields.size() == 2
-        && fields.get(0).schema().getType() == Type.INT
+        && fields.getFirst().schema().getType() == Type.INT
         && fields.get(1).schema().getType() == Type.BYTES;
   }
 }

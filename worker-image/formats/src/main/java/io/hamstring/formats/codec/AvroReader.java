@@ -92,7 +92,7 @@ final class AvroReader {
 
   private Step plain(Schema schema) {
     return switch (schema.getType()) {
-      case NULL -> (avro, json) -> json.writeNull();
+      case NULL -> (_, json) -> json.writeNull();
       case BOOLEAN -> (avro, json) -> json.writeBoolean(avro.readBoolean());
       case INT -> (avro, json) -> json.writeNumber(avro.readInt());
       case LONG -> (avro, json) -> json.writeNumber(avro.readLong());

@@ -96,7 +96,7 @@ final class AvroWriter {
     if (candidates.isEmpty()) {
       throw unexpected(json, unions.describe(union.getTypes()));
     }
-    var known = candidates.size() == 1 ? candidates.get(0) : knownObject(candidates, json);
+    var known = candidates.size() == 1 ? candidates.getFirst() : knownObject(candidates, json);
     if (known != null) {
       branch(union, known, json, avro);
     } else if (json.isObject() && AvroUnions.hasSeveralRecords(union)) {
@@ -202,7 +202,7 @@ final class AvroWriter {
         return bytes.get();
       }
     }
-    return exactly(union, ordered.get(ordered.size() - 1), json);
+    return exactly(union, ordered.getLast(), json);
   }
 
   /** The value encoded in this branch, or empty if it does not fit. */

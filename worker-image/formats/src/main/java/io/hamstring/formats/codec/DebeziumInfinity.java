@@ -63,8 +63,8 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
 
   long parse(String text) {
     return switch (text) {
-      case "infinity" -> positive.get(0);
-      case "-infinity" -> negative.get(0);
+      case "infinity" -> positive.getFirst();
+      case "-infinity" -> negative.getFirst();
       default -> type.parse(text);
     };
   }

@@ -36,7 +36,7 @@ final class JsonSchemaBranchIndex {
     var variants = new TreeMap<String, Set<Set<JsonNode>>>();
     for (var branch : all) {
       for (var each : branch.constants.members()) {
-        variants.computeIfAbsent(each.name(), name -> new HashSet<>()).add(each.values());
+        variants.computeIfAbsent(each.name(), _ -> new HashSet<>()).add(each.values());
       }
     }
     member =

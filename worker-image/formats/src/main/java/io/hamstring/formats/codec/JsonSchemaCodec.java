@@ -101,16 +101,16 @@ final class JsonSchemaCodec implements Codec {
    */
   private String typeName(JsonNode json, JsonSchemaValidation validation) throws MismatchException {
     var candidates = branches.candidatesFor(json);
-    if (candidates.size() == 1 && candidates.get(0).constants().areIn(json)) {
-      var name = nameOf(candidates.get(0));
+    if (candidates.size() == 1 && candidates.getFirst().constants().areIn(json)) {
+      var name = nameOf(candidates.getFirst());
       return name == null ? title : name;
     }
     var named = candidates.stream().filter(branch -> nameOf(branch) != null).toList();
     var fitting = matching(named, validation);
-    if (fitting.isEmpty() && !named.isEmpty() && removeNulls(json, name -> true)) {
+    if (fitting.isEmpty() && !named.isEmpty() && removeNulls(json, _ -> true)) {
       fitting = matching(named, validation);
     }
-    return fitting.size() == 1 ? nameOf(fitting.get(0)) : title;
+    return fitting.size() == 1 ? nameOf(fitting.getFirst()) : title;
   }
 
   private String nameOf(Branch branch) {

@@ -146,6 +146,6 @@ final class JsonSchemaOutline {
 
   private JsonNode parsed(String text) {
     return documents.computeIfAbsent(
-        text, same -> Json.document(text.getBytes(UTF_8)).orElse(Json.object()));
+        text, _ -> Json.document(text.getBytes(UTF_8)).orElse(Json.object()));
   }
 }

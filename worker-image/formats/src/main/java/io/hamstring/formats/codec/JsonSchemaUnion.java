@@ -96,7 +96,7 @@ final class JsonSchemaUnion extends BaseKeywordValidator {
       if (errors.isEmpty()) {
         matches++;
       } else if (first == null) {
-        first = errors.get(0);
+        first = errors.getFirst();
       }
       if (stopsAtFirst && matches > 0) {
         break;

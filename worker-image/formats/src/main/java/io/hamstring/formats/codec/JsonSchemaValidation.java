@@ -48,7 +48,7 @@ final class JsonSchemaValidation {
     stepsLeft += (long) STEPS_PER_BYTE * bytes;
     try {
       var errors = schema.validate(new CountingContext(), document, OutputFormat.DEFAULT);
-      return errors.isEmpty() ? null : errors.get(0);
+      return errors.isEmpty() ? null : errors.getFirst();
     } catch (LimitExceededException exceeded) {
       throw new MismatchException(
           String.format(

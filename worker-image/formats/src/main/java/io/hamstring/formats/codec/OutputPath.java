@@ -49,7 +49,7 @@ final class OutputPath {
 
   void returnTo(int depth) {
     while (steps.size() > depth) {
-      steps.remove(steps.size() - 1);
+      steps.removeLast();
     }
   }
 

@@ -156,7 +156,7 @@ final class ProtobufCodec implements Codec {
     if (file.getMessageTypes().isEmpty()) {
       throw new MismatchException("the schema has no message");
     }
-    var message = DynamicMessage.newBuilder(file.getMessageTypes().get(0));
+    var message = DynamicMessage.newBuilder(file.getMessageTypes().getFirst());
     try {
       JsonFormat.parser().merge(new String(json, UTF_8), message);
     } catch (InvalidProtocolBufferException invalid) {

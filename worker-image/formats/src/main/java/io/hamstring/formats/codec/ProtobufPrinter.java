@@ -45,7 +45,7 @@ record ProtobufPrinter(JsonGenerator json) {
               (int) number(message, 3));
         }
         case "google.protobuf.Value" -> {
-          var kind = message.getOneofFieldDescriptor(type.getOneofs().get(0));
+          var kind = message.getOneofFieldDescriptor(type.getOneofs().getFirst());
           if (kind == null || kind.getType() == FieldDescriptor.Type.ENUM) {
             json.writeNull();
           } else {

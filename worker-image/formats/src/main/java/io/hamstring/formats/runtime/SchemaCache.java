@@ -95,8 +95,7 @@ public final class SchemaCache implements AutoCloseable {
   }
 
   private static Thread thread(Runnable work) {
-    var thread = new Thread(work, "schema-registry");
-    thread.setDaemon(true);
+    var thread = Thread.ofPlatform().daemon().name("schema-registry").unstarted(work);
     thread.setContextClassLoader(IsolatedLibraries.LOADER);
     return thread;
   }

@@ -26,7 +26,7 @@ final class MySqlStatements {
     var former =
         statement("SELECT @@innodb_lock_wait_timeout, @@lock_wait_timeout, @@wait_timeout")
             .query(connection, row -> setTimeouts(row.getLong(1), row.getLong(2), row.getLong(3)))
-            .get(0);
+            .getFirst();
     session.onRestore(() -> former.run(connection));
     setTimeouts(LOCK_SECONDS, LOCK_SECONDS, Dialect.CHECK_TIMEOUT.toSeconds()).run(connection);
   }
@@ -127,7 +127,7 @@ final class MySqlStatements {
   }
 
   private static long number(Connection connection, BoundStatement query) throws SQLException {
-    return query.query(connection, row -> row.getLong(1)).get(0);
+    return query.query(connection, row -> row.getLong(1)).getFirst();
   }
 
   private static BoundStatement statement(String sql, Object... values) {

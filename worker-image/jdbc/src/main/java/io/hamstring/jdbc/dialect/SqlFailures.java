@@ -60,10 +60,7 @@ public final class SqlFailures {
 
   /** The innermost cause of this type, because frameworks, pools and batches wrap exceptions. */
   public static <T extends Throwable> Optional<T> find(Class<T> type, Throwable thrown) {
-    return causesOf(thrown)
-        .filter(type::isInstance)
-        .map(type::cast)
-        .reduce((outer, inner) -> inner);
+    return causesOf(thrown).filter(type::isInstance).map(type::cast).reduce((_, inner) -> inner);
   }
 
   private static Stream<Throwable> causesOf(Throwable thrown) {

@@ -31,13 +31,13 @@ public record Gap(Partition partition, OptionalLong from, long to) {
     if (row.isEmpty()) {
       var start = startWithoutRow(position, delivered);
       return Optional.of(new Gap(position.partition(), start, delivered))
-          .filter(gap -> start.orElse(0) < delivered);
+          .filter(_ -> start.orElse(0) < delivered);
     }
     // Start the gap at the row's stored offset, even if a rewind (a request to reprocess) goes back
     // further. A backup taken before the rewind contains the results up to the stored offset.
     var from = OptionalLong.of(row.get().nextOffset());
     return Optional.of(new Gap(position.partition(), from, delivered))
-        .filter(gap -> row.get().after(position.rewind()).nextOffset() < delivered);
+        .filter(_ -> row.get().after(position.rewind()).nextOffset() < delivered);
   }
 
   /** Compares a partition's offset row with the offsets committed to Kafka. */

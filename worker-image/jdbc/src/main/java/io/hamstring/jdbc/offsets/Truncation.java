@@ -30,7 +30,7 @@ public record Truncation(InputPosition position, long logEnd, long nextOffset) {
         .formatted(
             listed,
             more > 0 ? ", and so on in " + more + " more partitions" : "",
-            truncations.get(0).position().group());
+            truncations.getFirst().position().group());
   }
 
   private String offsets() {

@@ -43,7 +43,7 @@ final class ObservedTransaction {
   private Delivery runWithin(RecordObserver observer, InputRecord record, Refusal refusal)
       throws Exception {
     try {
-      observer.observe(record, traceHeaders -> runOnce());
+      observer.observe(record, _ -> runOnce());
     } catch (Exception | AssertionError | LinkageError thrown) {
       if (delivery != null) {
         LOG.error("an observer has failed after the commit; the record is written", thrown);

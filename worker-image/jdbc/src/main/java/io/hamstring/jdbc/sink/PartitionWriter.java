@@ -121,7 +121,7 @@ public final class PartitionWriter {
     int done = 0;
     do {
       // Within a batch, any gap between two records contains only transaction markers.
-      long first = done == 0 ? records.get(0).offset() : records.get(done - 1).offset() + 1;
+      long first = done == 0 ? records.getFirst().offset() : records.get(done - 1).offset() + 1;
       var attempt =
           new Attempt(batch.position(), first, records.subList(done, records.size()), grouping);
       try {
@@ -139,7 +139,7 @@ public final class PartitionWriter {
 
   private Delivery commit(Attempt attempt) throws Exception {
     long startedAt = System.nanoTime();
-    var delivery = transactions.write(attempt.records.get(0), writer, attempt::run);
+    var delivery = transactions.write(attempt.records.getFirst(), writer, attempt::run);
     if (attempt.end > 0) {
       size = size.after(attempt.applied, System.nanoTime() - startedAt);
       written = new Written(attempt.position.rewind().number(), last(attempt.taken()).offset() + 1);
@@ -193,7 +193,7 @@ public final class PartitionWriter {
           .ifPresent(whole -> LOG.warn("cannot write {}: {}", key.lockName(), whole));
     }
     if (attempt.end == 1) {
-      unapplied.failed(attempt.records.get(0).offset(), SqlFailures.reasonOf(outcome));
+      unapplied.failed(attempt.records.getFirst().offset(), SqlFailures.reasonOf(outcome));
     }
     return outcome;
   }
@@ -236,7 +236,7 @@ public final class PartitionWriter {
   private ProcessorUnavailableException stop(Attempt attempt) {
     var position = attempt.position;
     var records = attempt.taken();
-    long first = records.get(0).offset();
+    long first = records.getFirst().offset();
     var stop = new Rejection(first, last(records).offset(), EndedTransactionException.REASON);
     try {
       stop =
@@ -309,7 +309,7 @@ public final class PartitionWriter {
   }
 
   private static InputRecord last(List<? extends InputRecord> records) {
-    return records.get(records.size() - 1);
+    return records.getLast();
   }
 
   /**
@@ -382,10 +382,10 @@ public final class PartitionWriter {
         if (!fingerprints.claim(
             transaction.dialect(), transaction.session(), advance, Fingerprint.of(last(taken())))) {
           var row = lockOrAddRow(transaction);
-          if (row.hasPassed(records.get(0))) {
+          if (row.hasPassed(records.getFirst())) {
             return repeatOutcomes(transaction.connection(), row);
           }
-          if (records.get(0).offset() < row.nextOffset()) {
+          if (records.getFirst().offset() < row.nextOffset()) {
             return moveBack(transaction.connection(), row);
           }
           advanceFrom(row, transaction);
@@ -441,7 +441,7 @@ public final class PartitionWriter {
       // Also report the rejections whose dead letters were committed to Kafka earlier. If a worker,
       // not a tool, committed the current offset, reading these records again means that Kafka
       // lost the later offset commits. Kafka then also lost the dead letters committed with them.
-      if (position.deliveredOffset() > 0 && records.get(0).original().isEmpty()) {
+      if (position.deliveredOffset() > 0 && records.getFirst().original().isEmpty()) {
         rejections.addAll(unapplied.committed(connection, first, last(taken()).offset()));
       }
       leaveOut(taken());
@@ -457,7 +457,7 @@ public final class PartitionWriter {
         throws SQLException, ProcessorUnavailableException {
       var truncation = new TruncationMarks(tables, key).find(connection, position, row);
       long logEnd = truncation.map(Truncation::logEnd).orElse(Long.MAX_VALUE);
-      if (records.get(0).offset() >= logEnd) {
+      if (records.getFirst().offset() >= logEnd) {
         throw new ProcessorUnavailableException(
             Truncation.describe(List.of(truncation.orElseThrow())), null);
       }
@@ -541,7 +541,7 @@ public final class PartitionWriter {
       if (due.isEmpty()) {
         return;
       }
-      firstApplied.accumulateAndGet(due.get(0).offset(), Math::min);
+      firstApplied.accumulateAndGet(due.getFirst().offset(), Math::min);
       mayBlameRecord = true;
       applied =
           transaction.callWriter(
@@ -555,7 +555,7 @@ public final class PartitionWriter {
 
     private boolean isOffsetUnchanged(Transaction transaction) throws SQLException {
       var row = tables.offsets().lock(transaction.connection(), key);
-      return row.isEmpty() || !row.get().after(position.rewind()).hasPassed(records.get(0));
+      return row.isEmpty() || !row.get().after(position.rewind()).hasPassed(records.getFirst());
     }
 
     /**

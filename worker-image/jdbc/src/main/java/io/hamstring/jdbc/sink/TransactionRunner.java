@@ -67,7 +67,7 @@ public record TransactionRunner(
   }
 
   private static BatchWriter failingWith(Exception cause) {
-    return (records, connection) -> {
+    return (_, _) -> {
       throw cause;
     };
   }

@@ -60,7 +60,7 @@ public record TruncationCheck(DataSource dataSource, SinkTables tables) {
     var second = isSuspect ? highWatermarks.get() : Map.<Partition, Long>of();
     var truncations = new ArrayList<Truncation>();
     for (var ahead : rows) {
-      var end = ahead.lowerEndIn(first).flatMap(suspect -> ahead.lowerEndIn(second));
+      var end = ahead.lowerEndIn(first).flatMap(_ -> ahead.lowerEndIn(second));
       var found =
           end.isEmpty()
               ? ahead.known()

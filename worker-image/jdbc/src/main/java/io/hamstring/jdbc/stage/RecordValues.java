@@ -143,7 +143,7 @@ final class RecordValues {
   }
 
   private Object header(Parameter parameter) {
-    var bytes = record.header(parameter.path().get(0));
+    var bytes = record.header(parameter.path().getFirst());
     return bytes == null ? missing(parameter) : text(bytes, parameter);
   }
 

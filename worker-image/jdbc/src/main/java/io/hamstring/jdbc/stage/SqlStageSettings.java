@@ -143,7 +143,7 @@ record SqlStageSettings(
       config.problem(
           "trustedCertificates", "is only for PostgreSQL; use the driver's options in url");
     }
-    return files.isEmpty() ? null : files.get(0);
+    return files.isEmpty() ? null : files.getFirst();
   }
 
   private static NamedStatement statement(ConfigSection config, Stage stage) {

@@ -179,7 +179,7 @@ public final class Transaction {
     }
     var remembered =
         open.isRollbackOnly() ? dialect.lastError(connection) : Optional.<SQLException>empty();
-    var swallowed = useSavepoint("RELEASE ", null).filter(refused -> dialect.failsAfterError());
+    var swallowed = useSavepoint("RELEASE ", null).filter(_ -> dialect.failsAfterError());
     if (open.isRollbackOnly()) {
       throw SqlFailures.swallowedRollback(swallowed.or(() -> remembered));
     }
@@ -214,7 +214,7 @@ public final class Transaction {
         Proxy.newProxyInstance(
             Transaction.class.getClassLoader(),
             new Class<?>[] {Connection.class},
-            (proxy, method, arguments) -> callGuarded(method, arguments));
+            (_, method, arguments) -> callGuarded(method, arguments));
   }
 
   private Object callGuarded(Method method, Object[] arguments) throws Throwable {

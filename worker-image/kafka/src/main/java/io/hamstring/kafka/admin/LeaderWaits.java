@@ -55,7 +55,7 @@ public final class LeaderWaits {
     awaited.addAll(requests.keySet());
     requests.replaceAll(
         (partition, request) ->
-            measure(partition, request).whenComplete((any, failure) -> awaited.remove(partition)));
+            measure(partition, request).whenComplete((_, _) -> awaited.remove(partition)));
     requests.entrySet().removeIf(one -> !endsInTime(one.getKey(), one.getValue(), sentAt, MIN));
     return requests;
   }
@@ -99,7 +99,7 @@ public final class LeaderWaits {
     long left = Math.max(0, deadline - System.nanoTime());
     // Kafka's futures, and those derived from them, cannot be completed by a timeout.
     var hasEnded = new CompletableFuture<Boolean>();
-    call.whenComplete((result, failure) -> hasEnded.complete(true));
+    call.whenComplete((_, _) -> hasEnded.complete(true));
     return KafkaOffsetReader.await(hasEnded.completeOnTimeout(false, left, TimeUnit.NANOSECONDS));
   }
 }

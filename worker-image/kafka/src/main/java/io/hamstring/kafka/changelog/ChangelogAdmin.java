@@ -234,7 +234,7 @@ public final class ChangelogAdmin {
           refusal = refused.get();
           continue;
         }
-        if (!replication.equals(replications.get(0))) {
+        if (!replication.equals(replications.getFirst())) {
           warnOfFallback(changelog, replication.describeFallback(), refusal);
         }
         if (!settings.equals(ChangelogSettings.PREFERRED)) {

@@ -46,7 +46,7 @@ public final class BatchwiseReader implements AutoCloseable {
     // A broker returns the first batch even if it exceeds the limit.
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 1);
     settings.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, 1);
-    settings.compute(ConsumerConfig.CLIENT_ID_CONFIG, (name, id) -> id + "-batchwise");
+    settings.compute(ConsumerConfig.CLIENT_ID_CONFIG, (_, id) -> id + "-batchwise");
     return new BoundedConsumer(settings, maxPollBytes, () -> {});
   }
 

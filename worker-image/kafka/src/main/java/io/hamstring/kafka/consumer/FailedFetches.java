@@ -62,7 +62,7 @@ final class FailedFetches {
   private static String reason(RuntimeException failure) {
     var causes = KafkaErrorClassifier.causeChain(failure);
     return "the Kafka client cannot read the records: "
-        + causes.get(causes.size() - 1)
+        + causes.getLast()
         + "; zstd and snappy need their native library and a writable folder for temporary files, and then a restart";
   }
 

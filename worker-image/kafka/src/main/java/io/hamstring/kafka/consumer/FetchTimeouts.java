@@ -59,7 +59,7 @@ final class FetchTimeouts {
         .forEach(
             (broker, requests) ->
                 connections
-                    .computeIfAbsent(broker, any -> new Connection(now))
+                    .computeIfAbsent(broker, _ -> new Connection(now))
                     .sample(requests, responses.getOrDefault(broker, 0L), now));
     var failing =
         connections.keySet().stream()

@@ -87,7 +87,7 @@ final class InputTopicDescriber {
             calls.stream()
                 .map(call -> call.toCompletionStage().toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new))
-        .handle((all, someFailed) -> summarize(await(cluster), existing(topics.values())));
+        .handle((_, _) -> summarize(await(cluster), existing(topics.values())));
   }
 
   private static List<TopicDescription> existing(Collection<KafkaFuture<TopicDescription>> topics) {

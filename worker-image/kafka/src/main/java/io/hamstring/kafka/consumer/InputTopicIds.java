@@ -61,7 +61,7 @@ public final class InputTopicIds {
    * until the ID is known.
    */
   AtomicReference<String> idForRecords(String topic) {
-    return idsForRecords.computeIfAbsent(topic, unknown -> new AtomicReference<>(""));
+    return idsForRecords.computeIfAbsent(topic, _ -> new AtomicReference<>(""));
   }
 
   /** Whether the metadata has changed since the ID of a topic was last confirmed. */

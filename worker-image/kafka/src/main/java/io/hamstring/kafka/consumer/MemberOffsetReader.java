@@ -154,7 +154,7 @@ final class MemberOffsetReader {
     returned
         .orTimeout(timeout.toMillis() + WAKEUP_DELAY_MILLIS, TimeUnit.MILLISECONDS)
         .exceptionally(
-            overdue -> {
+            _ -> {
               consumer.wakeup();
               return null;
             });

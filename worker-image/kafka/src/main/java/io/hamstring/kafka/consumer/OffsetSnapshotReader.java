@@ -156,12 +156,10 @@ public final class OffsetSnapshotReader implements AutoCloseable {
     ranges.values().removeIf(open -> !open.isUsable(now - limits.maxAge().toNanos()));
     var missing = new HashSet<>(partitions);
     missing.removeAll(ranges.keySet());
-    ranges.putAll(requestRanges(missing, limits, topics.exceptionally(failed -> before), now));
+    ranges.putAll(requestRanges(missing, limits, topics.exceptionally(_ -> before), now));
     var ended =
         CompletableFuture.allOf(topics, offsets)
-            .handle(
-                (both, failure) ->
-                    noteReadTime(partitions, Duration.ofNanos(System.nanoTime() - now)));
+            .handle((_, _) -> noteReadTime(partitions, Duration.ofNanos(System.nanoTime() - now)));
     return new Read(now, topics, offsets, ended, ranges);
   }
 
@@ -255,7 +253,7 @@ public final class OffsetSnapshotReader implements AutoCloseable {
       var latest = KafkaOffsetReader.responseOf(highWatermarks, name);
       var response =
           CompletableFuture.allOf(start, end, latest)
-              .thenApply(all -> responseOf(start.join(), end.join(), latest.join()));
+              .thenApply(_ -> responseOf(start.join(), end.join(), latest.join()));
       var partition = KafkaTypeConverter.fromKafka(name);
       requests.put(
           partition,

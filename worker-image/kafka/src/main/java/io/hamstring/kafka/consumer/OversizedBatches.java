@@ -153,7 +153,7 @@ final class OversizedBatches implements AutoCloseable {
                 .ifPresent(
                     leader ->
                         byLeader
-                            .computeIfAbsent(leader, first -> new HashMap<>())
+                            .computeIfAbsent(leader, _ -> new HashMap<>())
                             .put(KafkaTypeConverter.fromKafka(partition), state.position));
           }
         });

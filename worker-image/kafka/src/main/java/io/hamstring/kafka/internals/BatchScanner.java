@@ -100,7 +100,7 @@ public final class BatchScanner {
             .setTopics(List.of(topic));
     var response = (FetchResponseData) sender.send(request, OLDEST_VERSION, NEWEST_VERSION);
     Errors.forCode(response.errorCode()).maybeThrow();
-    var fetched = response.responses().get(0).partitions().get(0);
+    var fetched = response.responses().getFirst().partitions().getFirst();
     Errors.forCode(fetched.errorCode()).maybeThrow();
     return fetched;
   }

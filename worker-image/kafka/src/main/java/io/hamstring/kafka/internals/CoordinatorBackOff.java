@@ -44,7 +44,7 @@ public final class CoordinatorBackOff {
       var time = field(sender, "time");
       var clock = time.get(sender);
       var type = time.getType();
-      InvocationHandler handler = (proxy, method, arguments) -> call(clock, method, arguments);
+      InvocationHandler handler = (_, method, arguments) -> call(clock, method, arguments);
       time.set(
           sender, Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     } catch (ReflectiveOperationException | RuntimeException unsupported) {

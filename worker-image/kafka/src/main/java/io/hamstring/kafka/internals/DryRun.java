@@ -20,7 +20,7 @@ final class DryRun {
     var settings = Map.<String, Object>of("bootstrap.servers", "unused:9092");
     try (var unopened = new BrokerConnection(settings, Node.noNode(), Duration.ZERO)) {
       RequestSender sender =
-          (request, oldest, newest) -> {
+          (request, _, newest) -> {
             unopened.encode(unopened.header(request, newest), request);
             return ApiMessageType.fromApiKey(request.apiKey()).newResponse();
           };

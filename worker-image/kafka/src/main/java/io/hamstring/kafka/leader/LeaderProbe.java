@@ -68,7 +68,7 @@ public final class LeaderProbe implements StaleLeaderWatch.Brokers {
     var current = settings.get();
     Duration timeout = ClientProperties.requestTimeoutOf(current);
     var connection =
-        connections.computeIfAbsent(broker, any -> new BrokerConnection(current, broker, timeout));
+        connections.computeIfAbsent(broker, _ -> new BrokerConnection(current, broker, timeout));
     connection.restartTimeout(timeout);
     return connection;
   }

@@ -143,7 +143,7 @@ public final class StaleLeaderWatch {
   /** The consumer's cached metadata for the unpaused partitions that have long fetched nothing. */
   private Map<Partition, PartitionInfo> quietPartitions(Consumer<?, ?> consumer, long now) {
     var quiet = new HashSet<>(KafkaTypeConverter.fromKafka(consumer.assignment()));
-    quiet.removeIf(one -> now - activeAt.computeIfAbsent(one, any -> now) < QUIET.toNanos());
+    quiet.removeIf(one -> now - activeAt.computeIfAbsent(one, _ -> now) < QUIET.toNanos());
     quiet.removeAll(KafkaTypeConverter.fromKafka(consumer.paused()));
     quiet.retainAll(positions.keySet());
     var cached = new HashMap<Partition, PartitionInfo>();

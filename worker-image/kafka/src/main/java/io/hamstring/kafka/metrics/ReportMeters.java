@@ -92,7 +92,7 @@ public final class ReportMeters {
     gauge(
         "build.info",
         "Always 1, with the Hamstring version and commit as labels",
-        r -> 1,
+        _ -> 1,
         "version",
         BuildInfo.CURRENT.version(),
         "commit",

@@ -47,7 +47,7 @@ public record InSyncReplicas(Admin admin, AdaptiveTimeout timeout) {
       }
       try {
         return new InSyncReplicas(admin, timeout)
-            .findShortage(properties.worker().stage().outputTopics(reader -> true));
+            .findShortage(properties.worker().stage().outputTopics(_ -> true));
       } finally {
         AdminClients.close(admin);
       }

@@ -108,7 +108,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
 
   @Override
   public boolean areAllBrokersOlder(Set<Partition> partitions) {
-    return call(null, limit -> new BrokerReleases(admin(), properties).areAllOlder(partitions));
+    return call(null, _ -> new BrokerReleases(admin(), properties).areAllOlder(partitions));
   }
 
   @Override
@@ -118,7 +118,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
     }
     var stage = properties.worker().stage();
     var all = new HashSet<>(topics);
-    all.addAll(stage.outputTopics(reader -> true));
+    all.addAll(stage.outputTopics(_ -> true));
     Optional.ofNullable(stage.onPoison().deadLetterTopic()).ifPresent(all::add);
     return call(timeout, limit -> connect(limit).leaderEpochs(all));
   }
@@ -300,7 +300,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   }
 
   private int findCoordinator(Duration timeout) {
-    try (var any = connection(broker -> true, timeout)) {
+    try (var any = connection(_ -> true, timeout)) {
       return requestsTo(any).findCoordinator();
     }
   }
@@ -322,7 +322,7 @@ final class KafkaTransactionAdmin implements TransactionAdmin {
   /** Runs a request that requires in-sync replicas, and checks for missing replicas if it fails. */
   private <T> T write(Supplier<T> request) {
     try {
-      return call(null, limit -> request.get());
+      return call(null, _ -> request.get());
     } catch (KafkaCallException failed) {
       if (failed.kind() == FailureKind.TRANSPORT_LOST) {
         writeProblems.timedOut();

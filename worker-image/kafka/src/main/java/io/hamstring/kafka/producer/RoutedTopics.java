@@ -50,8 +50,8 @@ public final class RoutedTopics {
     this.exists = exists;
     var stage = properties.worker().stage();
     isCustom = stage.type() == StageType.CUSTOM || stage.className() != null;
-    destinations = Destinations.of(stage.outputTopics(reader -> true));
-    accepted.addAll(stage.outputTopics(reader -> true));
+    destinations = Destinations.of(stage.outputTopics(_ -> true));
+    accepted.addAll(stage.outputTopics(_ -> true));
     accepted.add(stage.onPoison().deadLetterTopic());
     accepted.add(properties.worker().audit().topic());
     stage.inputs().forEach(input -> accepted.add(ChangelogTopics.name(stage.group(), input)));

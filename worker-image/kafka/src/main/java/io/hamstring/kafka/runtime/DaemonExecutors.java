@@ -11,13 +11,7 @@ public final class DaemonExecutors {
   /** An executor with one thread, which starts with the first task. */
   public static ScheduledExecutorService named(String threadName) {
     var executor =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              var thread = new Thread(task, threadName);
-              thread.setDaemon(true);
-              return thread;
-            });
+        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name(threadName).factory());
     executor.setRemoveOnCancelPolicy(true);
     return executor;
   }

@@ -70,7 +70,8 @@ public final class LoopRun {
 
   private void runWithReports() {
     var updates =
-        Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, name + "-meters"));
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name(name + "-meters").factory());
     Runnable update = () -> reports.accept(report());
     updates.scheduleWithFixedDelay(update, 0, REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     try (workerThreads) {
@@ -79,7 +80,7 @@ public final class LoopRun {
       // Publish the final report after the periodic ones, and before the next run registers its
       // meters.
       CompletableFuture.runAsync(update, updates)
-          .whenComplete((updated, thrown) -> updates.shutdown())
+          .whenComplete((_, _) -> updates.shutdown())
           .completeOnTimeout(null, LAST_REPORT_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
           .join();
     }

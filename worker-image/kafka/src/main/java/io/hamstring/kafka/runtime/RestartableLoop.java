@@ -155,9 +155,11 @@ public final class RestartableLoop {
    * lock that the processor's {@code close} requires.
    */
   private void releaseAfterFailure() {
-    var releasing = new Thread(release, Thread.currentThread().getName() + "-close");
-    releasing.setDaemon(true);
-    releasing.start();
+    var releasing =
+        Thread.ofPlatform()
+            .daemon()
+            .name(Thread.currentThread().getName() + "-close")
+            .start(release);
     try {
       TimeUnit.NANOSECONDS.timedJoin(releasing, TimeUnit.NANOSECONDS.convert(releaseLimit));
     } catch (InterruptedException interrupted) {

@@ -37,8 +37,6 @@ public final class StackLog {
   }
 
   private static Thread newThread(Runnable task) {
-    var thread = new Thread(task, "hamstring-stack-log");
-    thread.setDaemon(true);
-    return thread;
+    return Thread.ofPlatform().daemon().name("hamstring-stack-log").unstarted(task);
   }
 }

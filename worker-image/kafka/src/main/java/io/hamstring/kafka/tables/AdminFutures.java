@@ -20,7 +20,7 @@ final class AdminFutures {
   /** A copy that can be completed, unlike the client's own futures and their dependents. */
   static <T> CompletableFuture<T> copyOf(KafkaFuture<T> response) {
     var original = response.toCompletionStage().toCompletableFuture();
-    return CompletableFuture.allOf(original).thenApply(done -> original.join());
+    return CompletableFuture.allOf(original).thenApply(_ -> original.join());
   }
 
   static CompletableFuture<Void> allOf(Collection<? extends CompletableFuture<?>> futures) {

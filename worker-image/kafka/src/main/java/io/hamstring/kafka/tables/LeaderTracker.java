@@ -31,7 +31,7 @@ final class LeaderTracker {
   private final SharedAdminClient client;
   private final AdminTimeouts timeouts;
   private final Map<Partition, Node> leaders = new ConcurrentHashMap<>();
-  private volatile Consumer<Map<Partition, Node>> onNewLeaders = successors -> {};
+  private volatile Consumer<Map<Partition, Node>> onNewLeaders = _ -> {};
 
   /** The metadata names no leader for a partition. */
   static final class LeaderUnknownException extends KafkaException {

@@ -30,7 +30,7 @@ final class OffsetRequests {
   static Map<String, CompletableFuture<Map<Partition, Long>>> listOffsets(
       Session session, Set<Partition> partitions, OffsetSpec spec, IsolationLevel isolation) {
     var requests =
-        partitions.stream().collect(Collectors.toMap(KafkaTypeConverter::toKafka, any -> spec));
+        partitions.stream().collect(Collectors.toMap(KafkaTypeConverter::toKafka, _ -> spec));
     var response = session.admin().listOffsets(requests, new ListOffsetsOptions(isolation));
     var ofTopics = partitions.stream().collect(Collectors.groupingBy(Partition::topic));
     return byTopic(
@@ -43,7 +43,7 @@ final class OffsetRequests {
           }
           return allOf(results.values())
               .thenApply(
-                  all ->
+                  _ ->
                       results.keySet().stream()
                           .collect(Collectors.toMap(one -> one, one -> results.get(one).join())));
         });

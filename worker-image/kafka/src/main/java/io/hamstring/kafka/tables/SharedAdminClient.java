@@ -59,8 +59,7 @@ final class SharedAdminClient {
     private CompletableFuture<Boolean> anyEnded(CompletableFuture<?>... futures) {
       var all = new ArrayList<>(List.of(futures));
       all.add(closed);
-      return CompletableFuture.anyOf(all.toArray(CompletableFuture[]::new))
-          .handle((result, failure) -> true);
+      return CompletableFuture.anyOf(all.toArray(CompletableFuture[]::new)).handle((_, _) -> true);
     }
   }
 
@@ -88,7 +87,7 @@ final class SharedAdminClient {
       }
     } catch (RuntimeException failure) {
       replace(List.of());
-      return topic -> {
+      return _ -> {
         throw failure;
       };
     }

@@ -193,7 +193,7 @@ final class TableConsumer {
                 record.value()));
       }
       var partition = KafkaTypeConverter.fromKafka(name);
-      var last = records.get(records.size() - 1);
+      var last = records.getLast();
       fetched.put(partition, rows);
       positions.put(partition, new Position(last.offset() + 1, last.leaderEpoch().orElse(-1)));
     }

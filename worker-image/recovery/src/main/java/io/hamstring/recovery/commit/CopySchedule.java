@@ -101,7 +101,7 @@ final class CopySchedule {
       sliceDivisor = wasSlow ? MAX_SLICE_DIVISOR : Math.max(1, sliceDivisor - 1);
     }
     for (var partition : copied) {
-      pauses.compute(partition, (same, last) -> isCommitted ? null : pauseAfter(last, now));
+      pauses.compute(partition, (_, last) -> isCommitted ? null : pauseAfter(last, now));
     }
   }
 

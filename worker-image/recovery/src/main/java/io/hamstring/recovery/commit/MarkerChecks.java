@@ -62,7 +62,7 @@ final class MarkerChecks {
     running++;
     context.runOnProducerThread(
         check,
-        failure -> {
+        _ -> {
           running--;
           endedAt = context.nanos();
           afterCheck.run();

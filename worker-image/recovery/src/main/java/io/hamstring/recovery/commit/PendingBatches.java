@@ -218,7 +218,7 @@ public final class PendingBatches {
 
   /** Drops everything, and returns the number of batches. */
   int clear() {
-    int dropped = remove(batch -> true).size() + abortedBatches().size();
+    int dropped = remove(_ -> true).size() + abortedBatches().size();
     aborted = null;
     return dropped;
   }

@@ -99,7 +99,7 @@ final class TransactionHistory {
     lastCommits.put(GROUP_OFFSETS, new LastCommit(round, null, 0));
     written.forEach(
         (partition, first) -> {
-          var firsts = commits.computeIfAbsent(partition, any -> new ArrayDeque<>());
+          var firsts = commits.computeIfAbsent(partition, _ -> new ArrayDeque<>());
           if (!firsts.isEmpty() && firsts.getLast() >= first) {
             // The offsets have gone backward, so the topic was recreated.
             firsts.clear();

@@ -405,7 +405,7 @@ final class TransactionMarkers {
           var action = seen.action(outcome, isLastChance || admin.whyNoMarkers().isEmpty());
           boolean isPossible = action == Action.NONE || admin.whyNoMarkers().isEmpty();
           actions
-              .computeIfAbsent(isPossible ? action : Action.WAIT, any -> new TreeSet<>())
+              .computeIfAbsent(isPossible ? action : Action.WAIT, _ -> new TreeSet<>())
               .add(partition);
         });
     writeMarkers(actions.get(Action.COMMIT), Outcome.COMMITTED);

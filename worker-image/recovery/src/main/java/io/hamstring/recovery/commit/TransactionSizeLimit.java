@@ -68,7 +68,7 @@ public final class TransactionSizeLimit {
   public int batchRecords() {
     return bytesPerRecord == 0
         ? Integer.MAX_VALUE
-        : (int) Math.max(1, Math.min(Integer.MAX_VALUE, maxBytes / bytesPerRecord));
+        : Math.clamp(maxBytes / bytesPerRecord, 1, Integer.MAX_VALUE);
   }
 
   void transactionEnded(

@@ -104,7 +104,7 @@ final class FailureReport {
     }
     return FailureCause.causes(thrown)
         .flatMap(cause -> locationIn(List.of(cause.getStackTrace())).stream())
-        .reduce((outer, inner) -> inner);
+        .reduce((_, inner) -> inner);
   }
 
   static Optional<String> locationIn(List<StackTraceElement> stack) {

@@ -66,7 +66,7 @@ final class OutageEvidence {
       // The success of a reprocessed record does not clear the failures of later records.
       history.runs.computeIfPresent(
           Lane.of(record),
-          (lane, runs) -> {
+          (_, runs) -> {
             runs.headMap(record.offset(), true).clear();
             return runs.isEmpty() ? null : runs;
           });
@@ -107,7 +107,7 @@ final class OutageEvidence {
    */
   boolean isAtFault(
       PartitionState partition, Call call, InputRecord record, String exception, long now) {
-    var runs = partition.failures().runs.computeIfAbsent(Lane.of(record), lane -> new TreeMap<>());
+    var runs = partition.failures().runs.computeIfAbsent(Lane.of(record), _ -> new TreeMap<>());
     var known = nearest(runs, record.offset());
     boolean isKnown = known != null && known.offset() == record.offset();
     boolean continuesRun = known != null && known.exception().equals(exception);

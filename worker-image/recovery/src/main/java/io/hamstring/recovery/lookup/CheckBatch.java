@@ -49,7 +49,7 @@ final class CheckBatch {
       var topics = client.describe(topics());
       endOrContinue(entry -> entry.check.onDescription(topics.of(entry.check.topic), now));
     }
-    if (anyOpen(entry -> true)) {
+    if (anyOpen(_ -> true)) {
       var ends = client.highWatermarks(partitions());
       endOrContinue(
           entry -> entry.check.onHighWatermarks(ends.of(entry.check.topic), entry.reached, now));

@@ -50,12 +50,12 @@ final class HeldInput {
             (name, records) ->
                 partitions
                     .find(name)
-                    .filter(partition -> !records.isEmpty())
-                    .ifPresent(partition -> hold(partition, records.get(0).offset(), now)));
+                    .filter(_ -> !records.isEmpty())
+                    .ifPresent(partition -> hold(partition, records.getFirst().offset(), now)));
   }
 
   private void hold(PartitionState partition, long firstOffset, Moment now) {
-    var fetches = held.computeIfAbsent(partition, first -> new ArrayDeque<>());
+    var fetches = held.computeIfAbsent(partition, _ -> new ArrayDeque<>());
     while (!fetches.isEmpty() && fetches.getLast().firstOffset() >= firstOffset) {
       fetches.removeLast();
     }

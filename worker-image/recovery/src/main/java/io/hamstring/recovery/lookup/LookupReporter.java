@@ -64,7 +64,7 @@ final class LookupReporter {
     reported.put(table, wait);
     log(table, wait);
     boolean waitsForCommit = wait != null && wait.cause() == ProblemCode.TABLE_OPEN_TRANSACTION;
-    var waitShare = waitShares.computeIfAbsent(table, first -> new WaitShare(context.nanos()));
+    var waitShare = waitShares.computeIfAbsent(table, _ -> new WaitShare(context.nanos()));
     return new LookupReport.Table(
         table.source.store().name(),
         table.source.topic(),

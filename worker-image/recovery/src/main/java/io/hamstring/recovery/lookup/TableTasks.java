@@ -112,7 +112,7 @@ final class TableTasks {
   }
 
   private TableClient client() {
-    return tables.get(0).source.client();
+    return tables.getFirst().source.client();
   }
 
   void close() {

@@ -38,7 +38,7 @@ record TopicRetention(Map<Partition, Long> logStarts, Optional<Cleanup> cleanup)
 
   /** A partition that has lost its beginning, if the topic is known to lack compaction. */
   Optional<Partition> incompletePartition() {
-    return cleanup.filter(known -> !known.isCompacted()).flatMap(known -> shortenedPartition());
+    return cleanup.filter(known -> !known.isCompacted()).flatMap(_ -> shortenedPartition());
   }
 
   /** Whether the topic is compacted, and has had records that were deleted deliberately. */

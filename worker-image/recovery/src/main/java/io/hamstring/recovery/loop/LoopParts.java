@@ -194,7 +194,7 @@ final class LoopParts {
             startOffsets,
             lookup,
             metrics,
-            () -> clients.topicExists(stage.inputs().get(0)),
+            () -> clients.topicExists(stage.inputs().getFirst()),
             () -> !executor.isIdle() || transactions.isFull());
 
     recoveryRunner =

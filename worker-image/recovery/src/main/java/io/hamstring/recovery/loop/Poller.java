@@ -167,7 +167,7 @@ final class Poller {
         && !checkingConnection
         && context.nanos() - nextConnectionCheckAt >= 0) {
       checkingConnection = true;
-      context.request(connectionCheck, (exists, failure) -> connectionChecked(failure));
+      context.request(connectionCheck, (_, failure) -> connectionChecked(failure));
     }
   }
 

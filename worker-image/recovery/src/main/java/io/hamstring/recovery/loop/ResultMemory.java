@@ -79,7 +79,7 @@ final class ResultMemory {
     if (outcome.failure() != null) {
       return FAILURE_BYTES;
     }
-    var result = outcome.parts().get(0).result();
+    var result = outcome.parts().getFirst().result();
     long bytes =
         RESULT_OVERHEAD
             + (long) OUTPUT_OVERHEAD * result.outputs().size()

@@ -163,7 +163,7 @@ record StageCaller(
 
   private Attempt attempt(Call call, Batch batch, Object state, BooleanSupplier shouldStop) {
     try {
-      if (batch.records().get(0) instanceof UnreadableRecords unreadable) {
+      if (batch.records().getFirst() instanceof UnreadableRecords unreadable) {
         var failure = new IllegalStateException(unreadable.reason());
         UnreadableInput.mark(failure);
         throw failure;
@@ -199,7 +199,7 @@ record StageCaller(
    */
   private Attempt withCheckedOutputs(Batch batch, Attempt attempt) {
     if (attempt.records() == 0
-        || batch.records().get(0).offset() < batch.position().committedOffset()) {
+        || batch.records().getFirst().offset() < batch.position().committedOffset()) {
       return attempt;
     }
     var outputs = attempt.result().outputs();

@@ -72,7 +72,7 @@ public final class Call {
   }
 
   public InputRecord firstRecord() {
-    return records.get(0);
+    return records.getFirst();
   }
 
   /** The monotonic time at which the latest attempt started. */

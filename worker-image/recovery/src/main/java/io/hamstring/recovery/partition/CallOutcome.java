@@ -45,12 +45,12 @@ public record CallOutcome(
 
   /** The number of records that {@link #lastBatchNanos} refers to. */
   public int lastBatchRecords() {
-    return failure == null ? parts.get(parts.size() - 1).records() : failedRecords;
+    return failure == null ? parts.getLast().records() : failedRecords;
   }
 
   /** Whether no record has failed or was rejected. */
   public boolean isClean() {
-    return failure == null && parts.get(parts.size() - 1).result().rejectedRecords().isEmpty();
+    return failure == null && parts.getLast().result().rejectedRecords().isEmpty();
   }
 
   /**

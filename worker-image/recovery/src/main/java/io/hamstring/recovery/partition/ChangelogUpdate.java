@@ -58,7 +58,7 @@ public record ChangelogUpdate(
     }
     var time = ByteBuffer.allocate(Long.BYTES).putLong(change.writtenAt());
     var header = new RecordHeader(WRITTEN_AT, time.array());
-    return ofAll.isEmpty() ? List.of(header) : List.of(header, ofAll.get(0));
+    return ofAll.isEmpty() ? List.of(header) : List.of(header, ofAll.getFirst());
   }
 
   /** Turns each change into a record of this changelog. */

@@ -119,7 +119,7 @@ public final class FailureHistory {
    */
   public FailingRecord failed(InputRecord record, long startedAt, long now) {
     isRetrying = true;
-    var failing = records.computeIfAbsent(record.offset(), offset -> new FailingRecord(startedAt));
+    var failing = records.computeIfAbsent(record.offset(), _ -> new FailingRecord(startedAt));
     failing.callFailed(startedAt, now);
     return failing;
   }
@@ -236,7 +236,7 @@ public final class FailureHistory {
    */
   void blocked(long offset, long now) {
     blocks++;
-    var record = records.computeIfAbsent(offset, unknown -> new FailingRecord(now));
+    var record = records.computeIfAbsent(offset, _ -> new FailingRecord(now));
     record.delayUntil(
         now + (record.crashes() > 0 ? WHILE_CRASHING : WHILE_BLOCKED).after(blocks).toNanos());
   }

@@ -142,7 +142,7 @@ final class Lanes {
   }
 
   private void add(List<InputRecord> next) {
-    var key = byKey ? next.get(0).key() : null;
+    var key = byKey ? next.getFirst().key() : null;
     var call =
         new Call(
             next, nextNumber++, key == null ? null : new String(key, StandardCharsets.ISO_8859_1));

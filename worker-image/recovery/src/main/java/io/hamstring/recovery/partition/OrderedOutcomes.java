@@ -40,7 +40,7 @@ final class OrderedOutcomes {
   /** Delivers up to {@code limit} parallel records that have a result, or one that has failed. */
   void collect(int limit, OutcomeHandler handler, long now) {
     var calls = lanes.finished(limit);
-    var first = calls.get(0);
+    var first = calls.getFirst();
     int queued = queue.size();
     accept(
         first,
@@ -63,13 +63,13 @@ final class OrderedOutcomes {
 
   private static CallOutcome joined(List<Call> calls) {
     var joined = new JoinedResult(calls.size());
-    calls.forEach(call -> joined.add(call.outcome.parts().get(0).result()));
+    calls.forEach(call -> joined.add(call.outcome.parts().getFirst().result()));
     return new CallOutcome(
         List.of(new CallOutcome.Part(calls.size(), joined.build(), false)), null, 0, true, 0);
   }
 
   private static long earliestStart(List<Call> calls) {
-    long earliest = calls.get(0).startedAt;
+    long earliest = calls.getFirst().startedAt;
     for (var call : calls) {
       earliest = call.startedAt - earliest < 0 ? call.startedAt : earliest;
     }

@@ -42,7 +42,7 @@ public final class OutputKeyFormats {
     if (!stage.formats().readsKeys()) {
       return;
     }
-    var destinations = Destinations.of(stage.outputTopics(reader -> true));
+    var destinations = Destinations.of(stage.outputTopics(_ -> true));
     for (var name : destinations.names()) {
       var topic = destinations.topicOf(name).orElseThrow();
       if (!stage.formats().tableTopics().contains(topic)
@@ -67,7 +67,7 @@ public final class OutputKeyFormats {
   }
 
   private void adopt(String hash, Format format) {
-    if (formats.computeIfAbsent(hash, first -> format) != format) {
+    if (formats.computeIfAbsent(hash, _ -> format) != format) {
       mixed.add(hash);
     }
   }
@@ -78,7 +78,7 @@ public final class OutputKeyFormats {
       var topic = topics.get(outputs.get(i).topic());
       var format = topic == null ? null : formatOf(outputs.get(i));
       if (format != null
-          && (formats.computeIfAbsent(topic.hash, first -> format) != format
+          && (formats.computeIfAbsent(topic.hash, _ -> format) != format
               || mixed.contains(topic.hash))) {
         return Optional.of(refusal(topic));
       }

@@ -67,7 +67,7 @@ public record PartitionSettings(
         batch.size(),
         // Parallel records start one by one, so there is no batch to wait for.
         hasKeyLanes ? Duration.ZERO : batch.timeout(),
-        processor.targetBatchTime().filter(time -> mayGrow).orElse(Duration.ZERO),
+        processor.targetBatchTime().filter(_ -> mayGrow).orElse(Duration.ZERO),
         groupCommit.enabled() && !hasStageLimits && !hasOwnTimeout,
         hasKeyLanes,
         hasKeyLanes || !processor.isNonBlocking(),

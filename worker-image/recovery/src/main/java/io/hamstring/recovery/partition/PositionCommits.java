@@ -237,7 +237,7 @@ public final class PositionCommits {
    * copy is due, or the partition cannot write one now.
    */
   public Optional<byte[]> nextKeyToCopy(CopyLimits limits) {
-    return partition.checkpoint.nextKeyToCopy(limits).filter(key -> mayCopy());
+    return partition.checkpoint.nextKeyToCopy(limits).filter(_ -> mayCopy());
   }
 
   private boolean mayCopy() {

@@ -163,7 +163,7 @@ final class TimestampOrder {
   }
 
   private Progress progressOf(PartitionState partition) {
-    return progress.computeIfAbsent(partition.partition, absent -> new Progress());
+    return progress.computeIfAbsent(partition.partition, _ -> new Progress());
   }
 
   private static long timeOf(PartitionState partition) {

@@ -136,7 +136,7 @@ final class PartitionChangelog {
     // Reuse what an earlier assignment knew about the changelog only if the offset metadata has a
     // state checksum. Without the checksum, another owner may have written to the changelog
     // unnoticed.
-    var unchanged = checkpoint.foundState().mark().flatMap(mark -> restorer.kept());
+    var unchanged = checkpoint.foundState().mark().flatMap(_ -> restorer.kept());
     var known = checkpoint.tail().or(() -> unchanged.map(KeptState::changelog));
     var request =
         new ChangelogScan.Request(

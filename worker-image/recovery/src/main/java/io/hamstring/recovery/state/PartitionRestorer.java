@@ -122,13 +122,13 @@ final class PartitionRestorer {
                     found
                         .mark()
                         .filter(mark -> StateCheckpoint.matches(mark, logged))
-                        .map(mark -> logged.withoutPackedEntries()))
+                        .map(_ -> logged.withoutPackedEntries()))
             .or(
                 () ->
                     found
                         .mark()
                         .filter(mark -> StateCheckpoint.matches(mark, StateSnapshot.EMPTY))
-                        .map(mark -> StateSnapshot.EMPTY));
+                        .map(_ -> StateSnapshot.EMPTY));
     if (proven.isPresent()) {
       use(proven.get());
       return Optional.empty();

@@ -165,7 +165,7 @@ public final class StateManager {
       stateToKeep(gone, now).ifPresent(state -> kept.put(gone.partition.partition, state));
     }
     for (var partition : partitions.all()) {
-      assigned.computeIfAbsent(partition.partition, name -> new Assigned(partition, now));
+      assigned.computeIfAbsent(partition.partition, _ -> new Assigned(partition, now));
     }
   }
 

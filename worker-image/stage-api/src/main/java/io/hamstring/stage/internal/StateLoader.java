@@ -55,7 +55,7 @@ public final class StateLoader {
                 return tombstones.size() < KEYS_PER_STEP;
               });
       content = restorable().merged(tombstones);
-      from = tombstones.isEmpty() ? null : tombstones.get(tombstones.size() - 1).key();
+      from = tombstones.isEmpty() ? null : tombstones.getLast().key();
     } while (from != null);
   }
 

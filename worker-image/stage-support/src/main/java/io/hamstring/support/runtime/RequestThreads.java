@@ -29,13 +29,7 @@ public final class RequestThreads implements Executor, AutoCloseable {
   /** The same with another limit for concurrent requests. */
   public RequestThreads(String name, int maxRequests) {
     this.maxRequests = maxRequests;
-    threads =
-        Executors.newCachedThreadPool(
-            work -> {
-              var thread = new Thread(work, name);
-              thread.setDaemon(true);
-              return thread;
-            });
+    threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name(name).factory());
   }
 
   @Override

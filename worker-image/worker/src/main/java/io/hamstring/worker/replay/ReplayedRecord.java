@@ -32,7 +32,7 @@ record ReplayedRecord(
         List.copyOf(headers.subList(0, firstAdded(headers))),
         time.matches("-?[0-9]{1,18}") ? Long.parseLong(time) : deadLetter.timestamp(),
         firstTopic,
-        firstTopic.orElse(stage.inputs().get(0)));
+        firstTopic.orElse(stage.inputs().getFirst()));
   }
 
   /**
@@ -50,7 +50,7 @@ record ReplayedRecord(
             () ->
                 added(headers, DeadLetterHeaders.TOPIC)
                     .filter(topic -> !topic.equals(stage.onPoison().deadLetterTopic())))
-        .or(() -> inputs.size() == 1 ? Optional.of(inputs.get(0)) : Optional.empty());
+        .or(() -> inputs.size() == 1 ? Optional.of(inputs.getFirst()) : Optional.empty());
   }
 
   /**

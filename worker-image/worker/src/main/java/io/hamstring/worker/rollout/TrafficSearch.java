@@ -112,7 +112,7 @@ final class TrafficSearch {
     if (awaitsCommit || hasOwnTraffic || busy.stream().anyMatch(own::contains)) {
       return Optional.empty();
     }
-    return handover(busy.get(0), own.isEmpty(), now);
+    return handover(busy.getFirst(), own.isEmpty(), now);
   }
 
   /**

@@ -47,7 +47,7 @@ record TrialCriteria(
     var isJudged = policy.flags().contains(Flag.JUDGED) && !rollout.proven().equals(version);
     var verdict =
         failed
-            .filter(any -> isJudged)
+            .filter(_ -> isJudged)
             .map(record -> policy.excuses(version, record) ? Verdict.EXCUSED : Verdict.PENDING)
             .orElse(Verdict.UNAVAILABLE);
     var usual = rollout.baseline().tolerance();

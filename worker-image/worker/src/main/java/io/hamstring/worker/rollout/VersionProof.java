@@ -168,7 +168,7 @@ final class VersionProof {
     if (trouble.isPresent()) {
       restartTrial();
       troubleSince = troubleSince == null ? now : troubleSince;
-      return trouble.filter(any -> now.minus(troubleSince).compareTo(MAX_FAILURE_TIME) >= 0);
+      return trouble.filter(_ -> now.minus(troubleSince).compareTo(MAX_FAILURE_TIME) >= 0);
     }
     troubleSince = null;
     if (isDiscardingKnownBad(report, knownBad) && !criteria.runsProvenCode()) {

@@ -121,8 +121,8 @@ public final class VersionTrial {
   /** The report of the worker's loop, with the state of the trial. */
   public WorkerReport addTo(WorkerReport report) {
     var passed = isPassed;
-    var atRecords = Optional.ofNullable(recordFailure).filter(any -> !passed);
-    var failure = atRecords.or(() -> Optional.ofNullable(joinFailure).filter(any -> !passed));
+    var atRecords = Optional.ofNullable(recordFailure).filter(_ -> !passed);
+    var failure = atRecords.or(() -> Optional.ofNullable(joinFailure).filter(_ -> !passed));
     var trial = new TrialReport(passed, atRecords.isPresent(), handovers);
     return report
         .with(

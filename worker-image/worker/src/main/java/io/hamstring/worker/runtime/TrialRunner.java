@@ -77,11 +77,7 @@ final class TrialRunner implements AutoCloseable {
     threads.allowGivingUpRecords(trial::mayGiveUpRecord);
     thread =
         Executors.newSingleThreadScheduledExecutor(
-            work -> {
-              var daemon = new Thread(work, "trial");
-              daemon.setDaemon(true);
-              return daemon;
-            });
+            Thread.ofPlatform().daemon().name("trial").factory());
     thread.scheduleWithFixedDelay(
         this::update, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }

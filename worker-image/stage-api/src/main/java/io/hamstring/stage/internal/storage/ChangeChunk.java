@@ -50,7 +50,7 @@ public final class ChangeChunk {
 
   /** Empties the chunk, and passes on the last change of each key in sorted slices. */
   public void drain(Consumer<List<StateEntry>> slices) {
-    drain((earlier, change) -> change, slices);
+    drain((_, change) -> change, slices);
   }
 
   /**

@@ -240,8 +240,8 @@ public final class Leaf {
   }
 
   private static byte[] of(List<StateEntry> entries, int bytes) {
-    if (entries.size() == 1 && count(entries.get(0).leaf()) == 1) {
-      return entries.get(0).leaf();
+    if (entries.size() == 1 && count(entries.getFirst().leaf()) == 1) {
+      return entries.getFirst().leaf();
     }
     var leaf = allocate(entries.size(), bytes, StateEntry.NEVER);
     int position = slot(entries.size());

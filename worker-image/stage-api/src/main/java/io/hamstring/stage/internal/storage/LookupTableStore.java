@@ -70,7 +70,7 @@ public final class LookupTableStore {
   /** Drops all rows. The table cannot be read until the next {@link #finishLoad}. */
   public void unload() {
     published = null;
-    chunk.drain(dropped -> {});
+    chunk.drain(_ -> {});
     tree = ImmutableTree.EMPTY;
     outranked = OutrankedRows.NONE;
     keepsDeletions = true;
@@ -167,7 +167,7 @@ public final class LookupTableStore {
             }
             return slice.size() < PURGED_SLICE;
           });
-      from = slice.get(slice.size() - 1).key();
+      from = slice.getLast().key();
       merge(slice);
     }
   }

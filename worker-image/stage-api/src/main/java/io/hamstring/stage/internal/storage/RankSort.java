@@ -63,7 +63,7 @@ final class RankSort {
   private static int commonPrefixLength(List<StateEntry> elements) {
     int common = MAX_PREFIX;
     for (int i = 1; i < elements.size() && common > 0; i++) {
-      common = Math.min(common, elements.get(0).commonKeyLength(elements.get(i)));
+      common = Math.min(common, elements.getFirst().commonKeyLength(elements.get(i)));
     }
     return common;
   }
