@@ -214,11 +214,7 @@ public record GroupHistory(
       return new GroupHistory(source, name, offsets, usage, nextLosses, nextCommits, former);
     }
     var now = Source.of(poll);
-    var isSameGroup =
-        source == null
-            || now.cluster() != null
-                && now.cluster().equals(source.cluster())
-                && Objects.equals(name, poll.origins().group());
+    var isSameGroup = isSameGroupIn(poll);
     var isSameAddress = now.id().equals(offsetsId());
     var before =
         source == null
@@ -245,6 +241,13 @@ public record GroupHistory(
         nextLosses,
         nextCommits,
         PersistedWindow.EMPTY);
+  }
+
+  private boolean isSameGroupIn(StageObservation poll) {
+    return source == null
+        || source.cluster() != null
+            && source.cluster().equals(poll.origins().clusterId())
+            && Objects.equals(name, poll.origins().group());
   }
 
   private Source lastSource() {

@@ -70,28 +70,34 @@ public record LastOffset(
     if (before == null) {
       return Optional.empty();
     }
-    var hasMoved = ifMissing == Fate.CLUSTER_REPLACED && before.fate != Fate.DELETED;
-    var isNew = before.fate == Fate.PRESENT || hasMoved;
-    var fate = isNew ? ifMissing : before.fate;
-    var isIntact =
-        fate == Fate.EXPIRED
-            && before.metadata != null
-            && !topicId.isEmpty()
-            && end >= before.logEnd;
-    // Running workers resume from the offsets in their memory, but only in the same cluster.
-    var isRemembered =
-        fate != Fate.CLUSTER_REPLACED
-            && (!poll.group().members().isEmpty() && (isNew || poll.hasStartedWorker())
-                || !isIntact && poll.hasStartedWorker());
-    var repeatsNothing = hasMoved ? before.offset == 0 : !isSameTopic;
-    if (isRemembered || repeatsNothing || !isIntact && logEnd == 0) {
-      fate = Fate.DELETED;
-    }
-    var metadata = isIntact ? before.metadata : null;
-    var missingAt = isNew ? poll.at() : before.missingAt;
-    return fate == Fate.DELETED && since == null
-        ? Optional.empty()
-        : Optional.of(
-            new LastOffset(before.offset, metadata, topicId, end, since, fate, missingAt));
+    var fate = before.fateIn(poll, topicId, ifMissing, end, logEnd == 0);
+    var metadata = before.isIntact(fate, topicId, end) ? before.metadata : null;
+    var missingAt = before.fate == Fate.PRESENT ? poll.at() : before.missingAt;
+    return Optional.of(
+            new LastOffset(before.offset, metadata, topicId, end, since, fate, missingAt))
+        .filter(last -> last.fate != Fate.DELETED || last.since != null);
+  }
+
+  /** What has become of this offset, which the poll misses. */
+  private Fate fateIn(
+      StageObservation poll, String foundTopicId, Fate ifMissing, long end, boolean isLogEmpty) {
+    var hasMoved = ifMissing == Fate.CLUSTER_REPLACED && fate != Fate.DELETED;
+    var next = fate == Fate.PRESENT || hasMoved ? ifMissing : fate;
+    var isIntact = isIntact(next, foundTopicId, end);
+    var repeatsNothing = hasMoved ? offset == 0 : !topicId.equals(foundTopicId);
+    var isRemembered = next != Fate.CLUSTER_REPLACED && isKnownToWorkers(poll, isIntact);
+    return isRemembered || repeatsNothing || !isIntact && isLogEmpty ? Fate.DELETED : next;
+  }
+
+  /** Running workers resume from the offsets in their memory, if the cluster is the same. */
+  private boolean isKnownToWorkers(StageObservation poll, boolean isIntact) {
+    return poll.group().members().isEmpty()
+        ? !isIntact && poll.hasStartedWorker()
+        : fate == Fate.PRESENT || poll.hasStartedWorker();
+  }
+
+  /** Whether this offset can be written back to a log with this last stable offset. */
+  private boolean isIntact(Fate next, String foundTopicId, long end) {
+    return next == Fate.EXPIRED && metadata != null && !foundTopicId.isEmpty() && end >= logEnd;
   }
 }
