@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.Verdict;
 import io.hamstring.operator.spec.Mappers;
@@ -21,6 +22,7 @@ import io.hamstring.operator.stage.RolloutHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * Converts a {@link RolloutHistory} to and from JSON. A {@code Tolerance} is stored as the number
@@ -40,6 +42,8 @@ public final class HistoryJson {
                       JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, null)))
           .propertyNamingStrategy(new StoredNames())
           .addMixIn(RecordFailures.class, FlatCounts.class)
+          .addMixIn(Baseline.class, OmittedIfUnused.class)
+          .addMixIn(RolloutHistory.Failure.class, OmittedIfUnused.class)
           .addModule(
               new SimpleModule()
                   .addSerializer(Tolerance.class, new ToleranceWriter())
@@ -81,6 +85,16 @@ public final class HistoryJson {
 
     @JsonUnwrapped
     DiscardCounts counts();
+  }
+
+  /** Keeps a history that an earlier release has stored unchanged, which saves a write. */
+  private interface OmittedIfUnused {
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    SortedSet<String> undecided();
+
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    boolean isRejection();
   }
 
   private static final class VerdictWriter extends JsonSerializer<Verdict> {

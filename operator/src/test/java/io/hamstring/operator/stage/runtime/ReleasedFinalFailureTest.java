@@ -49,6 +49,19 @@ class ReleasedFinalFailureTest {
     assertThat(written).isEqualTo(YAML.readTree(stored));
   }
 
+  @Test
+  void fieldsThatTheReleaseLacksAreStoredOnceTheyAreUsed() throws IOException {
+    var stored = YAML.readTree(configMap().entries().get("memory"));
+    ((ObjectNode) stored.at("/trial/baseline")).putArray("undecided").add("in-0@12");
+    ((ObjectNode) stored.at("/failures/0")).put("isRejection", true);
+
+    var written = HistoryJson.write(HistoryJson.read(stored.toString()).orElseThrow());
+
+    var history = HistoryJson.read(written).orElseThrow();
+    assertThat(history.trial().baseline().undecided()).containsExactly("in-0@12");
+    assertThat(history.failures().getFirst().isRejection()).isTrue();
+  }
+
   private RolloutConfigMap configMap() throws IOException {
     try (var file = getClass().getResourceAsStream("/released/ec9e55dd/final-failure.yaml")) {
       var stored =
