@@ -134,6 +134,7 @@ public final class PartitionWaits {
     if (known == null
         || known.reason() != reason.reason()
         || known.cause() != reason.cause()
+        || known.code() != reason.code()
         || known.offset() != reason.offset()
         || (known.detail() == null) != (reason.detail() == null)) {
       lifecycle.waitFor(source, reason);

@@ -14,6 +14,7 @@ import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.StageProcessor;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -139,6 +140,29 @@ class EverydayFailuresTest {
         .filteredOn(ReportedProblem::blocksAtRecord)
         .extracting(ReportedProblem::code)
         .containsExactly(expected);
+  }
+
+  @Test
+  void aCanaryReportsItsRejectionOfARecordThatTimedOutBefore() {
+    write(1);
+    start(
+        (_, _) -> {
+          throw new SocketTimeoutException("no response");
+        });
+    worker.isOnTrial = true;
+    scenario.runFor(Duration.ofSeconds(10));
+
+    code =
+        (_, _) -> {
+          throw new RecordRejectedException("no price");
+        };
+    scenario.runFor(Duration.ofSeconds(40));
+
+    assertThat(ReportedProblem.in(worker.processingLoop.report()))
+        .filteredOn(ReportedProblem::blocksAtRecord)
+        .singleElement()
+        .returns(ProblemCode.EXPLICIT_REJECTION, ReportedProblem::code)
+        .returns("no price", ReportedProblem::detail);
   }
 
   @Test
