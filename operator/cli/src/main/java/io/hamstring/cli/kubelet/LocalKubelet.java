@@ -5,10 +5,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.hamstring.broker.ChildProcess;
 import io.hamstring.cli.apiserver.LocalApiServer.ContainerLogSource;
+import io.hamstring.cli.watch.ApiRetries;
 import io.hamstring.support.HttpClients;
 import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
@@ -73,12 +75,16 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
   /** Starts a kubelet for all namespaces of the client's cluster. */
   public static LocalKubelet start(KubernetesClient client, KubeletSettings settings) {
     var kubelet = new LocalKubelet(client, settings);
-    kubelet.informers.add(
-        client.apps().deployments().inAnyNamespace().inform(kubelet.changeListener()));
-    kubelet.informers.add(client.pods().inAnyNamespace().inform(kubelet.changeListener()));
+    kubelet.follow(client.apps().deployments().inAnyNamespace());
+    kubelet.follow(client.pods().inAnyNamespace());
     kubelet.thread.scheduleWithFixedDelay(
         kubelet::runOnce, 0, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return kubelet;
+  }
+
+  /** An informer retries by itself only after it has started. */
+  private <T extends HasMetadata> void follow(Informable<T> objects) {
+    informers.add(ApiRetries.call(() -> objects.inform(changeListener())));
   }
 
   /** Returns all pods on this machine, in no particular order. */
