@@ -112,7 +112,7 @@ public final class StatusUpdater implements AutoCloseable {
       LOG.atWarn()
           .addKeyValue("namespace", owner.key().namespace())
           .addKeyValue("pipeline", owner.key().name())
-          .addKeyValue("because", String.valueOf(failed.getMessage()))
+          .addKeyValue("because", ApiErrors.messageOf(failed))
           .log("cannot update the pipeline status; retrying shortly");
       queue.addAfter(owner, RETRY_DELAY);
     }

@@ -14,6 +14,7 @@ import io.hamstring.operator.fencing.StageSnapshot;
 import io.hamstring.operator.fencing.Suspicion;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.polling.WorkerClient;
+import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.resources.PodLookup;
 import io.hamstring.operator.resources.WorkerPodListener;
 import io.hamstring.operator.runtime.ErrorBoundary;
@@ -318,7 +319,7 @@ public final class FencingController implements WorkerPodListener, AutoCloseable
     } catch (KubernetesClientException noAnswer) {
       LOG.atWarn()
           .addKeyValue("pod", suspect.pod())
-          .addKeyValue("because", noAnswer.getMessage())
+          .addKeyValue("because", ApiErrors.messageOf(noAnswer))
           .log(
               "cannot determine whether the pod was deleted because the API lookup failed;"
                   + " retrying at the next poll");

@@ -5,6 +5,7 @@ import io.hamstring.contract.names.Incarnation.GroupInstanceId;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.fencing.DeadWorker;
 import io.hamstring.operator.polling.WorkerClient;
+import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.resources.StagePodSource;
 import io.hamstring.operator.resources.WorkerPodListener;
 import io.hamstring.operator.runtime.ErrorBoundary;
@@ -160,10 +161,13 @@ public final class StandbyController implements WorkerPodListener, AutoCloseable
     } catch (KubernetesClientException refused) {
       LOG.atWarn()
           .addKeyValue("pod", change.pod())
-          .addKeyValue("because", refused.getMessage())
+          .addKeyValue("because", ApiErrors.messageOf(refused))
           .log(
               "cannot change the deletion cost of a pod, so Kubernetes may delete an active worker"
-                  + " before a standby worker; allow the operator's service account to patch pods");
+                  + " before a standby worker{}",
+              ApiErrors.isTransient(refused)
+                  ? ""
+                  : "; allow the operator's service account to patch pods");
     }
   }
 
