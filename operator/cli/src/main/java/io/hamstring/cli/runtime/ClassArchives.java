@@ -1,15 +1,11 @@
 package io.hamstring.cli.runtime;
 
-import io.hamstring.broker.ChildProcess;
+import io.hamstring.cli.runtime.ArchiveBuilder.Job;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * runs start faster. A run also works without them.
  *
  * <p>A JVM can crash if it continues after dumping its classes. The run's JVMs therefore only list
- * the classes that they load, and a separate JVM builds each archive from such a list.
+ * the classes that they load, and {@link ArchiveBuilder} builds each archive from such a list.
  *
  * @param folder the directory of the archives, which {@code bin/hamstring} chooses per CLI package
  *     and JDK; null to disable the archives
@@ -36,9 +32,7 @@ record ClassArchives(Path folder, Path run) {
   static final String WORKER = "worker";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClassArchives.class);
-  private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
   private static final String LIST_SUFFIX = ".classlist";
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int MAX_OTHER_FOLDERS = 1;
 
   static ClassArchives of(Path run) {
@@ -79,36 +73,31 @@ record ClassArchives(Path folder, Path run) {
   }
 
   /**
-   * Builds, in parallel, each missing archive for which the run has a class list. After a failure,
-   * the next run tries again.
+   * Starts building, in the background, each missing archive for which the run has a class list.
+   * After a failure, the next run tries again.
    *
    * @param classPaths the class path of the JVM for each archive name
-   * @param announce called first if there is an archive to build
+   * @return the builder's process; empty if none was started
    */
-  void build(Map<String, String> classPaths, Runnable announce) {
+  Optional<Process> startBuild(Map<String, String> classPaths) {
     try {
-      var lists = new HashMap<String, Path>();
-      for (var name : classPaths.keySet()) {
-        if (isMissing(name)) {
-          longestList(name).ifPresent(list -> lists.put(name, list));
+      var jobs = new ArrayList<Job>();
+      for (var jvm : classPaths.entrySet()) {
+        if (isMissing(jvm.getKey())) {
+          longestList(jvm.getKey())
+              .map(list -> new Job(file(jvm.getKey()), list.toAbsolutePath(), jvm.getValue()))
+              .ifPresent(jobs::add);
         }
       }
-      if (lists.isEmpty()) {
-        return;
+      if (jobs.isEmpty()) {
+        return Optional.empty();
       }
       Files.createDirectories(folder);
       deleteOldFolders();
-      announce.run();
-      var dumps = new HashMap<String, ChildProcess>();
-      for (var list : lists.entrySet()) {
-        var name = list.getKey();
-        dumps.put(name, startDump(name, list.getValue(), classPaths.get(name)));
-      }
-      for (var dump : dumps.entrySet()) {
-        awaitAndInstall(dump.getKey(), dump.getValue());
-      }
+      return Optional.of(ArchiveBuilder.start(folder, jobs, run.resolve("class-archives.log")));
     } catch (IOException failure) {
       LOG.warn("cannot write the class archives to {}", folder, failure);
+      return Optional.empty();
     }
   }
 
@@ -122,50 +111,6 @@ record ClassArchives(Path folder, Path run) {
           .filter(file -> file.getFileName().toString().startsWith(name))
           .filter(file -> file.toString().endsWith(LIST_SUFFIX))
           .max(Comparator.comparingLong(file -> file.toFile().length()));
-    }
-  }
-
-  private ChildProcess startDump(String name, Path list, String classPath) throws IOException {
-    // The last line can be incomplete, and a class with a source is not on the class path.
-    var text = Files.readString(list, StandardCharsets.ISO_8859_1);
-    var classes =
-        text.substring(0, text.lastIndexOf('\n') + 1)
-            .lines()
-            .filter(line -> !line.contains(" source: "))
-            .toList();
-    var usable = Files.write(run.resolve(name + ".classes"), classes, StandardCharsets.ISO_8859_1);
-    var command =
-        new ProcessBuilder(
-            JAVA.toString(),
-            "-Xshare:dump",
-            "-Xmx512m",
-            "-XX:+UseSerialGC",
-            "-XX:-UsePerfData",
-            // The JVMs that use the archive have the same module options.
-            "--enable-native-access=ALL-UNNAMED",
-            "-XX:SharedClassListFile=" + usable,
-            "-XX:SharedArchiveFile=" + draft(name),
-            "-cp",
-            classPath);
-    return ChildProcess.start(
-        command
-            .redirectErrorStream(true)
-            .redirectOutput(run.resolve(name + "-archive.log").toFile()));
-  }
-
-  /** Waits for a dump and moves it into place atomically, so that no JVM sees a partial archive. */
-  private void awaitAndInstall(String name, ChildProcess dump) throws IOException {
-    var draft = draft(name);
-    try {
-      if (dump.waitFor(TIMEOUT) && dump.exitValue().orElseThrow() == 0 && Files.exists(draft)) {
-        try (var content = FileChannel.open(draft)) {
-          content.force(true);
-        }
-        Files.move(draft, file(name), StandardCopyOption.ATOMIC_MOVE);
-      }
-    } finally {
-      dump.kill();
-      Files.deleteIfExists(draft);
     }
   }
 
@@ -186,9 +131,5 @@ record ClassArchives(Path folder, Path run) {
 
   private Path file(String name) {
     return folder.resolve(name + ".jsa");
-  }
-
-  private Path draft(String name) {
-    return folder.resolve(name + "." + ProcessHandle.current().pid());
   }
 }

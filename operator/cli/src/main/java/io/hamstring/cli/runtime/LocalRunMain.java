@@ -235,9 +235,9 @@ public final class LocalRunMain implements Callable<Integer> {
       } finally {
         cluster.close();
       }
-      archives.build(
-          classPaths(cluster),
-          () -> progressDisplay.print("caching loaded classes to speed up future runs …"));
+      if (archives.startBuild(classPaths(cluster)).isPresent()) {
+        progressDisplay.print("caching loaded classes in the background to speed up future runs");
+      }
       outcome.warnings().forEach(warning -> out.println("warning     " + warning));
       out.println(outcome.report().summary());
       return outcome.report().exactlyOnce() ? ExitStatus.OK : ExitStatus.FAILED;

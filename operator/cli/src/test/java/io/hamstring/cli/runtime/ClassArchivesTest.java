@@ -3,10 +3,12 @@ package io.hamstring.cli.runtime;
 import static io.hamstring.cli.runtime.ClassArchives.COMMAND;
 import static io.hamstring.cli.runtime.ClassArchives.WORKER;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -48,20 +50,20 @@ class ClassArchivesTest {
       Files.writeString(lists.findFirst().orElseThrow(), "@lambda-pr", StandardOpenOption.APPEND);
     }
 
-    archives.build(Map.of(WORKER, jar.toString()), () -> {});
+    build(jar.toString());
 
     assertThat(classLoadingLog(jar)).contains("$Program source: shared objects file");
-    archives.build(Map.of(WORKER, jar.toString()), () -> fail("the archive is built again"));
+    assertThat(archives.startBuild(Map.of(WORKER, jar.toString()))).isEmpty();
   }
 
   @Test
   @Tag("slow")
-  void theNextRunRepeatsAFailedDump() throws IOException {
+  void theNextRunRepeatsAFailedDump() throws Exception {
     Files.writeString(run.resolve("worker-1.classlist"), "@unknown tag\n");
 
-    archives.build(Map.of(WORKER, "."), () -> {});
+    build(".");
 
-    assertThat(archives.folder()).isEmptyDirectory();
+    assertThat(archives.folder().toFile().list()).containsExactly("lock");
     assertThat(archives.jvmOptions(WORKER, true)).singleElement().asString().contains("ClassList");
   }
 
@@ -70,7 +72,26 @@ class ClassArchivesTest {
     archives.adoptCommandList();
 
     assertThat(archives.jvmOptions(WORKER, false)).isEmpty();
-    archives.build(Map.of(COMMAND, ".", WORKER, "."), () -> fail("an archive is built"));
+    assertThat(archives.startBuild(Map.of(COMMAND, ".", WORKER, "."))).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void aRunBuildsNothingWhileAnEarlierRunsBuilderIsActive() throws Exception {
+    Files.writeString(run.resolve("worker-1.classlist"), "java/lang/Object\n");
+    var folder = Files.createDirectories(archives.folder());
+    var draft = Files.writeString(folder.resolve("draft"), "incomplete");
+    try (var lockFile = FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
+        var _ = lockFile.lock()) {
+      build(".");
+    }
+
+    assertThat(draft).hasContent("incomplete");
+    assertThat(folder.resolve("worker.jsa")).doesNotExist();
+  }
+
+  private void build(String classPath) throws InterruptedException {
+    assertThat(archives.startBuild(Map.of(WORKER, classPath)).orElseThrow().waitFor()).isZero();
   }
 
   private Path programJar() throws IOException {
