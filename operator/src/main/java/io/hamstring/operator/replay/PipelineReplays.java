@@ -62,8 +62,9 @@ public final class PipelineReplays {
 
   /** The replays of a resource that this operator process sees for the first time. */
   public static PipelineReplays of(HamstringPipeline resource, Instant now) {
-    if (resource.getStatus() != null) {
-      return new PipelineReplays(ReplayStatuses.in(resource.getStatus()));
+    var stored = ReplayStatuses.in(resource.getStatus());
+    if (!stored.isEmpty() || hasBeenSeen(resource)) {
+      return new PipelineReplays(stored);
     }
     var notRun =
         Optional.ofNullable(resource.getSpec()).map(spec -> spec.replays).stream()
@@ -76,6 +77,15 @@ public final class PipelineReplays {
     var replays = new PipelineReplays(notRun);
     replays.unverified.addAll(notRun);
     return replays;
+  }
+
+  /**
+   * Whether an operator has written the status, so that requests added from now on run. The CRD
+   * gives a new resource a default status, which has no conditions.
+   */
+  public static boolean hasBeenSeen(HamstringPipeline resource) {
+    var status = resource.getStatus();
+    return status != null && status.conditions != null && !status.conditions.isEmpty();
   }
 
   /** The replays to write to the status. */

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineSpec;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
+import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
@@ -90,10 +91,27 @@ class RequestIdentityTest extends ReplayScenario {
 
   @Test
   void requestThatIsAddedWhileNoOperatorRunsIsCarriedOut() {
-    recreateWith(MARCH, new HamstringPipelineStatus());
+    var ofRefusedSpec = statusWith(List.of(new PipelineCondition()));
+
+    recreateWith(MARCH, ofRefusedSpec);
 
     assertThat(isOpenAtFirst).isTrue();
     assertThat(group.commits).isOne();
+  }
+
+  @Test
+  void defaultStatusOfTheCrdBelongsToANewResource() {
+    recreateWith(MARCH, statusWith(List.of()));
+
+    assertThat(last().message()).contains("created with this request");
+    assertThat(group.commits).isZero();
+  }
+
+  private static HamstringPipelineStatus statusWith(List<PipelineCondition> conditions) {
+    var notApplied = new HamstringPipelineStatus();
+    notApplied.observedGeneration = -1L;
+    notApplied.conditions = conditions;
+    return notApplied;
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.ReplayStatus;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.operator.replay.PipelineReplays;
 import io.hamstring.operator.spec.ReservedPodNames;
 import java.util.Comparator;
 import java.util.List;
@@ -76,7 +77,8 @@ public record PipelineMonitor(
   /** Waits up to two minutes until the operator has seen the pipeline. */
   public void awaitStatus() {
     resource()
-        .waitUntilCondition(seen -> seen != null && seen.getStatus() != null, 2, TimeUnit.MINUTES);
+        .waitUntilCondition(
+            found -> found != null && PipelineReplays.hasBeenSeen(found), 2, TimeUnit.MINUTES);
   }
 
   private Optional<HamstringPipelineStatus> status() {
