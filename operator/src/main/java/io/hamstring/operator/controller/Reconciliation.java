@@ -22,6 +22,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
+import io.hamstring.operator.spec.Suspension;
 import io.hamstring.operator.stage.StageRequest.Source;
 import io.hamstring.operator.stage.runtime.Drain;
 import io.hamstring.operator.stage.runtime.DrainPlanner;
@@ -91,8 +92,8 @@ record Reconciliation(
     ALL_OBJECTS,
     /**
      * Only the existing stages of an earlier spec are updated; no stage is created and nothing is
-     * deleted. These stages are still scaled, and can still be rolled back to their last known good
-     * version.
+     * deleted. These stages are still scaled and suspended, and can still be rolled back to their
+     * last known good version.
      */
     PLANS_ONLY,
     NOTHING
@@ -196,7 +197,9 @@ record Reconciliation(
     if (annotations().isPaused()) {
       return new Target(latest, PAUSED, result, running, Source.PAUSED, Writes.NOTHING, decision);
     }
-    var mayWrite = result.isSuccess() && supervisor.appliedSpec(resource).isPresent();
+    var mayWrite =
+        (result.isSuccess() || !suspension().equals(Suspension.NONE))
+            && supervisor.appliedSpec(resource).isPresent();
     return new Target(
         latest,
         blocker,
@@ -211,6 +214,25 @@ record Reconciliation(
     return PipelineAnnotations.of(resource.getMetadata().getAnnotations());
   }
 
+  /** What the latest spec suspends in an earlier one. */
+  private Suspension suspension() {
+    return annotations().isPaused() ? Suspension.NONE : Suspension.in(resource.getSpec());
+  }
+
+  /** The last applied spec. It stores the suspension, which a later refused spec must not end. */
+  private Optional<AppliedSpec> earlierSpec() {
+    var applied = supervisor.appliedSpec(resource);
+    return applied
+        .filter(spec -> !spec.isCurrentIn(resource) && !suspension().equals(Suspension.NONE))
+        .flatMap(spec -> spec.restoreIn(resource))
+        .map(
+            earlier -> {
+              suspension().addTo(earlier.getSpec());
+              return AppliedSpec.of(earlier, applied.get().usedConfirmations());
+            })
+        .or(() -> applied);
+  }
+
   /**
    * The pipeline of the last applied spec. It is resolved again because its Secrets may have
    * changed.
@@ -218,11 +240,11 @@ record Reconciliation(
   private Optional<DrainPlanner.Result> earlierPipeline() {
     return ErrorBoundary.call(
             supervisor.key(), this::restoredPipeline, _ -> Optional.<DrainPlanner.Result>empty())
-        .or(() -> supervisor.running().map(this::withSameDrain));
+        .or(() -> supervisor.running().map(suspension()::addTo).map(this::withSameDrain));
   }
 
   private Optional<DrainPlanner.Result> restoredPipeline() {
-    var applied = supervisor.appliedSpec(resource);
+    var applied = earlierSpec();
     return applied.isPresent()
         ? resolver.restore(resource, applied.get()).map(this::withDraining)
         : resolver
@@ -259,8 +281,11 @@ record Reconciliation(
     return switch (target.writes()) {
       case ALL_OBJECTS ->
           applier.apply(resource, snapshot.objects(), plan.desired(), plan.stages());
-      case PLANS_ONLY ->
-          applier.applyPlansOnly(resource, snapshot.objects(), plan.desired(), plan.stages());
+      case PLANS_ONLY -> {
+        var written =
+            applier.applyPlansOnly(resource, snapshot.objects(), plan.desired(), plan.stages());
+        yield target.result().isSuccess() ? written : target.result();
+      }
       case NOTHING -> target.result();
     };
   }
@@ -282,7 +307,7 @@ record Reconciliation(
    * as running if applying it failed before any Deployment was changed.
    */
   private Reconciled resultOf(Target target, PipelinePlan plan, ApplyResult result) {
-    var applied = supervisor.appliedSpec(resource).orElse(null);
+    var applied = earlierSpec().orElse(null);
     var running = Optional.ofNullable(target.draining());
     if (target.decision() instanceof Accept accept) {
       if (result.isSuccess()

@@ -35,8 +35,9 @@ public record DeploymentDecision(
    *
    * @param isApplied whether the Deployment has the planned pod template. If not, a paused
    *     Deployment stays paused, because resuming it would continue the rollout that was halted.
+   * @param isInHash whether the Deployment's applied hash covers this decision
    */
-  Optional<String> patchFor(Deployment live, boolean isApplied) {
+  Optional<String> patchFor(Deployment live, boolean isApplied, boolean isInHash) {
     var patch = JsonNodeFactory.instance.objectNode();
     var annotations = live.getMetadata().getAnnotations();
     var beforeStop = replicas.beforeStop().stream().mapToObj(String::valueOf).findFirst();
@@ -54,7 +55,7 @@ public record DeploymentDecision(
       patch.withObject("/spec").putNull("paused");
       patch.withObject("/metadata/annotations").putNull(HALTED);
     }
-    if (!isApplied && !patch.isEmpty()) {
+    if (!isInHash && !patch.isEmpty()) {
       // After this patch, the Deployment no longer matches the hash of its last applied state, so
       // remove that hash. Otherwise, if the user reverts the spec edit, the operator would report
       // its own patch as an external change.

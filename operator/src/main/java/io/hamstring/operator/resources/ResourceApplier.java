@@ -164,7 +164,9 @@ public final class ResourceApplier {
   private void carryOut(DeploymentDecision decision, Deployment live, ApplyRun applyRun) {
     var isApplied = !applyRun.failedObjects.contains(idOf(live));
     var isRefused = applyRun.refusedObjects.contains(idOf(live));
-    var patch = decision.patchFor(live, isApplied);
+    var patch =
+        decision.patchFor(
+            live, isApplied, applyRun.applied.contains(Deployment.class, decision.name()));
     if (patch.isEmpty()) {
       return;
     }

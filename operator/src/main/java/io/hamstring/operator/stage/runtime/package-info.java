@@ -1,5 +1,5 @@
 /**
- * Collects the stage planner's inputs from the operator's caches and applies the resulting plans.
- * Start with {@code PipelinePlanner}, and then {@code PipelineApplier}.
+ * Collects the stage planner's inputs from a step's snapshot and applies the resulting plans. Start
+ * with {@code PipelinePlanner}, and then {@code PipelineApplier}.
  */
 package io.hamstring.operator.stage.runtime;
