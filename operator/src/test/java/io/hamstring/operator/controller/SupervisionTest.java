@@ -94,7 +94,7 @@ class SupervisionTest {
 
   private void run(String stage) {
     apply("p", stage);
-    awaitGeneration("p", 1);
+    EVENTUALLY.until(() -> api.deployment("p-a") != null);
     api.pod("p-a", "p-a-0", worker.port());
     api.rollOut("p-a", replicas());
     awaitCondition("p", "Ready", "True");
