@@ -159,7 +159,10 @@ public final class OwnedResourceCache {
   }
 
   <R extends HasMetadata> Optional<R> find(Class<R> kind, String namespace, String name) {
-    return informer(kind).get(new ResourceID(name, namespace)).map(kind::cast);
+    // Polls can outlast the informers, and a stopped informer throws an exception.
+    return informer(kind).isRunning()
+        ? informer(kind).get(new ResourceID(name, namespace)).map(kind::cast)
+        : Optional.empty();
   }
 
   /** The objects that a pipeline owns, and those with its label. */
