@@ -131,6 +131,10 @@ public final class StartupMain {
               .replace("kafka-bootstrap:9092", brokers);
       var pipeline = client.getKubernetesSerialization().unmarshal(text, HamstringPipeline.class);
       pipeline.getMetadata().setNamespace("default");
+      // Like an existing pipeline, a confirmed one does not wait for the check of a first start.
+      pipeline
+          .getMetadata()
+          .setAnnotations(Map.of("hamstring.io/new-group", "hamstring_default_minimal_alerter"));
       client.resource(pipeline).create();
       var reconciled =
           client
