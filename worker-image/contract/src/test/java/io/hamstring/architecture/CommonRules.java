@@ -34,6 +34,9 @@ public final class CommonRules {
           "io.hamstring.operator.controller.PipelineSupervisor",
           // Two pipelines that are reconciled at the same time must not both get a name.
           "io.hamstring.operator.validation.ConflictDetector",
+          // Waiting for a process and scanning its children must not block the common pool.
+          "io.hamstring.broker.BrokerProcess",
+          "io.hamstring.broker.Descendants",
           // A server needs its own threads.
           "io.hamstring.cli.apiserver.LocalApiServer",
           // A kubelet watches each pod on its own threads.

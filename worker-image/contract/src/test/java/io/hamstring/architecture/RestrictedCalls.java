@@ -25,6 +25,8 @@ public final class RestrictedCalls {
   private static final Set<String> THREAD_CONSTRUCTORS =
       Set.of(
           "java.lang.Thread.<init>",
+          "java.lang.Thread.ofPlatform",
+          "java.lang.Thread.ofVirtual",
           "java.lang.Thread.startVirtualThread",
           "java.util.Timer.<init>",
           "java.util.concurrent.ThreadPoolExecutor.<init>",
