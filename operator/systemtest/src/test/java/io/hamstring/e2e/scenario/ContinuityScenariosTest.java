@@ -111,6 +111,14 @@ class ContinuityScenariosTest {
       resetToDatetime(position.group(1), new TopicPartition(position.group(2), 0), stoppedAt);
     }
     chain.awaitCondition("StateDegraded", "True", "StateMismatch", "keepState");
+    // A request fails if its stage has not reported the mismatch yet.
+    EVENTUALLY.untilAsserted(
+        () ->
+            assertThat(chain.pipeline().getStatus().stages)
+                .allSatisfy(
+                    stage ->
+                        assertThat(stage.problems)
+                            .anyMatch(problem -> problem.reason.equals("StateMismatch"))));
     chain.edit(
         "replays: [{stage: work, id: keep, action: keepState}, {stage: totals, id: keep, action: keepState}]");
 
