@@ -119,6 +119,18 @@ class FormatProcessorTest {
     assertThat(registry.requests()).allMatch(request -> request.startsWith("GET "));
   }
 
+  /** A fingerprint is compared with the encoded record in Kafka. */
+  @Test
+  void aDecodedRecordKeepsItsStoredForm() throws Exception {
+    var stored = new ArrayList<InputRecord>();
+    start(StageProcessor.of((record, _) -> stored.add(record.stored())));
+    var encoded = record(ORDER);
+
+    call(encoded);
+
+    assertThat(stored).containsExactly(encoded);
+  }
+
   @Test
   void outputsAreEncodedAndTombstonesStayTombstones() throws Exception {
     start(StageProcessor.of(COPY), AS_ORDERS);

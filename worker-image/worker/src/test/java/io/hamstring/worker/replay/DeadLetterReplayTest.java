@@ -120,6 +120,14 @@ class DeadLetterReplayTest {
     assertThat(poll(new Stored(DEAD, 0, 0, headers)).records().containsKey(DEAD)).isEqualTo(isOurs);
   }
 
+  /** A fingerprint is compared with the dead letter in Kafka, which has another timestamp. */
+  @Test
+  void recordKeepsItsStoredForm() {
+    var letter = deadLetter(0, "a", "in", "whole");
+
+    assertThat(poll(letter).records().get(DEAD).getFirst().stored()).isSameAs(letter);
+  }
+
   @Test
   void recordHasItsOriginalHeadersAndTimestamp() {
     var record = poll(deadLetter(0, "a", "in", "whole")).records().get(DEAD).get(0);
