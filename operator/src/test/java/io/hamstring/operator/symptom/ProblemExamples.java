@@ -105,7 +105,9 @@ final class ProblemExamples {
               : worker().recovering(kind, 0, ERROR));
     }
     for (var code : EnumSet.range(ProblemCode.SERVICE_UNAVAILABLE, ProblemCode.DATABASE_BEHIND)) {
-      see(worker().unavailable(code, code == ProblemCode.SIDECAR_SETTING ? ADVICE : ERROR));
+      boolean hasAdvice =
+          code == ProblemCode.SIDECAR_SETTING || code == ProblemCode.APPLIED_BY_OTHER_GROUP;
+      see(worker().unavailable(code, hasAdvice ? ADVICE : ERROR));
     }
     watch(
         ObservedStage.of(ProcessorKind.CLICKHOUSE_SINK),

@@ -161,6 +161,8 @@ public enum ProblemCode {
   DATABASE_READ_ONLY,
   DATABASE_BUSY,
   DATABASE_MISCONFIGURED,
+  /** A new group would repeat records that another group has applied to the same database. */
+  APPLIED_BY_OTHER_GROUP(REQUIRES_EDIT),
   DATABASE_BEHIND,
 
   // Specific codes of lost offsets. Of several, a report has the first.

@@ -1,5 +1,6 @@
 package io.hamstring.jdbc.stage;
 
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.jdbc.dialect.Dialect;
 import io.hamstring.jdbc.offsets.OffsetTable;
@@ -37,7 +38,8 @@ final class NewGroupGuard {
     }
     var repeated = findRepeated(log);
     if (repeated.isPresent()) {
-      throw new ProcessorUnavailableException(repeated.get(), null);
+      throw ProblemCode.APPLIED_BY_OTHER_GROUP.attachTo(
+          new ProcessorUnavailableException(repeated.get(), null));
     }
     hasPassed = true;
   }
@@ -74,9 +76,9 @@ final class NewGroupGuard {
 
   private String describe(String other, String topic) {
     return ("the new group would repeat records of %s that another group has applied to this"
-            + " database. To continue where that group stopped, set the stage's group to %s."
-            + " Otherwise set a start position, or apply all records again with the annotation"
-            + " hamstring.io/new-group=%s; see sql.md#new-consumer-groups")
+            + " database (see sql.md#new-consumer-groups); to continue where that group stopped,"
+            + " stop its workers and set the stage's group to %s. Otherwise set a start position,"
+            + " or apply all records again with the annotation hamstring.io/new-group=%s")
         .formatted(topic, other, stage.group());
   }
 }

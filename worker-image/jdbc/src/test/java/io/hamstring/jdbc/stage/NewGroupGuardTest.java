@@ -1,9 +1,12 @@
 package io.hamstring.jdbc.stage;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.WorkerSettings.NewGroupCheck;
 import io.hamstring.contract.settings.WorkerSettingsBuilder;
 import io.hamstring.jdbc.JdbcSink;
@@ -78,6 +81,14 @@ class NewGroupGuardTest {
         .isInstanceOf(ProcessorUnavailableException.class)
         .hasMessageContainingAll(
             "payments", "group to former", "start position", "hamstring.io/new-group=renamed");
+  }
+
+  @Test
+  void theWaitIsNoOutageThatALocalRunCouldOutlast() {
+    var wait = catchThrowable(() -> guard().check(EXISTING));
+
+    assertThat(ProblemCode.attachedTo(wait))
+        .hasValueSatisfying(code -> assertThat(code.has(ProblemCode.Trait.REQUIRES_EDIT)).isTrue());
   }
 
   @Test
