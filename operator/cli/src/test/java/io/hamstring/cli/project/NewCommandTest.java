@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.cli.runtime.Installation;
 import io.hamstring.cli.runtime.LocalRunMain;
 import io.hamstring.cli.validation.ValidateCommand;
+import io.hamstring.operator.spec.Mappers;
+import io.hamstring.recovery.failure.FailureCause;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,6 +61,20 @@ class NewCommandTest {
     assertThat(project.resolve("orders.jsonl")).isNotEmptyFile();
     assertThat(project.resolve(".gitignore")).isNotEmptyFile();
     assertValid(project, "ada-s-orders");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void failingToParseAnErrorPageDoesNotBlameTheRecord(Language language) throws IOException {
+    assertThat(create(work + "/orders", "--language", language.toString())).isZero();
+
+    var onPoison =
+        Mappers.YAML.readTree(work.resolve("orders/pipeline.yaml").toFile()).findValue("onPoison");
+    var errorPage = new NumberFormatException("<html>503 Service Unavailable</html>");
+
+    assertThat(onPoison.path("deadLetterTopic").asText()).isEqualTo("invalid-orders");
+    assertThat(FailureCause.of(errorPage, onPoison.path("rejectDataErrors").asBoolean()))
+        .isEqualTo(FailureCause.UNKNOWN);
   }
 
   @Test
