@@ -2,10 +2,10 @@ package io.hamstring.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hamstring.contract.PrintableText;
-import io.hamstring.contract.UrlPasswords;
 import io.hamstring.operator.convert.ConversionResult;
 import io.hamstring.operator.convert.HamstringConfigConverter;
 import io.hamstring.operator.convert.PipelineYaml;
+import io.hamstring.operator.message.ReportedText;
 import io.hamstring.operator.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,7 +72,7 @@ public final class ConvertConfigCommand {
       err.println(PrintableText.ofLines(String.valueOf(unreadable.getMessage())));
       return UNREADABLE;
     } catch (IllegalArgumentException unusable) {
-      err.println(printable(file + " cannot be converted: " + unusable.getMessage()));
+      err.println(ReportedText.printable(file + " cannot be converted: " + unusable.getMessage()));
       return UNREADABLE;
     }
   }
@@ -93,17 +93,15 @@ public final class ConvertConfigCommand {
   private static void print(ConversionResult conversionResult, boolean verbose, PrintStream err) {
     var decisions = conversionResult.decisions();
     int shown = verbose || decisions.size() <= MAX_LINES ? decisions.size() : MAX_LINES - 1;
-    decisions.subList(0, shown).forEach(decision -> err.println("- " + printable(decision)));
+    decisions
+        .subList(0, shown)
+        .forEach(decision -> err.println("- " + ReportedText.printable(decision)));
     if (shown < decisions.size()) {
       err.println(
           "- " + (decisions.size() - shown) + " more items to review: use " + VERBOSE + ".");
     }
     if (verbose) {
-      conversionResult.details().forEach(detail -> err.println(printable(detail)));
+      conversionResult.details().forEach(detail -> err.println(ReportedText.printable(detail)));
     }
-  }
-
-  private static String printable(String message) {
-    return PrintableText.of(UrlPasswords.hide(message));
   }
 }

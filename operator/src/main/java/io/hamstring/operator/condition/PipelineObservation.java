@@ -31,31 +31,6 @@ public record PipelineObservation(
     boolean isWaitingForSecrets,
     List<String> suspendedStages) {
 
-  /** An observation of a pipeline that is not waiting for Secrets and has no suspended stage. */
-  public PipelineObservation(
-      long generation,
-      Activity activity,
-      List<String> specProblems,
-      List<String> specWarnings,
-      List<String> applyProblems,
-      ReconcileBlocker reconcileBlocker,
-      List<StageWorkerStatus> workers,
-      Map<String, Map<SymptomType, ObservedCondition>> stageConditions,
-      boolean isApplyPending) {
-    this(
-        generation,
-        activity,
-        specProblems,
-        specWarnings,
-        applyProblems,
-        reconcileBlocker,
-        workers,
-        stageConditions,
-        isApplyPending,
-        false,
-        List.of());
-  }
-
   /** Whether the pipeline should have workers, and if not, why. */
   public enum Activity {
     ACTIVE("", ""),

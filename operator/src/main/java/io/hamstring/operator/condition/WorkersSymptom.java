@@ -21,11 +21,6 @@ public final class WorkersSymptom {
 
   private WorkersSymptom() {}
 
-  /** Evaluates whether the stage lacks workers, and why. */
-  public static ObservedCondition of(StageWorkerStatus workers, Instant now) {
-    return of(workers, List.of(), now);
-  }
-
   /**
    * Evaluates whether the stage lacks workers. Healthy canaries in {@code polled} count as ready
    * workers.

@@ -146,7 +146,8 @@ public final class ChangelogProvisioner {
                       withInherited(settings.values(), input),
                       RequiredTopic.Growth.ALLOWED,
                       List.of(),
-                      input.pipelineInputs()))
+                      input.pipelineInputs(),
+                      /* holdsDeadLetters= */ false))
           .forEach(required);
     }
     return required.build();

@@ -34,17 +34,6 @@ public record PipelinePollConfig(
 
   private static final Set<StageType> STATEFUL = Set.of(StageType.DETECTOR, StageType.ALERTER);
 
-  /** A pipeline without lookup tables. */
-  public PipelinePollConfig(
-      PipelineKey key,
-      KafkaCluster kafkaCluster,
-      GroupProtocol groupProtocol,
-      Duration transactionTimeout,
-      List<RequiredTopic> managedTopics,
-      List<StagePollConfig> stages) {
-    this(key, kafkaCluster, groupProtocol, transactionTimeout, managedTopics, stages, Set.of());
-  }
-
   /**
    * @param isApplied whether the spec was applied; else the operator creates no topics
    * @param windowLength how long the history of each stage must be

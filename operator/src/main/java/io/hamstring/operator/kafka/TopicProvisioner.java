@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +35,6 @@ public record TopicProvisioner(Admin admin, Consumer<TopicWarning> warnings, Set
 
   /** The longest text in Kafka's protocol. */
   private static final int MAX_TEXT_BYTES = Short.MAX_VALUE;
-
-  public TopicProvisioner(Admin admin, Consumer<TopicWarning> warnings) {
-    this(admin, warnings, new HashSet<>());
-  }
 
   /** A failed request for a topic, with the permission that the request needs. */
   public record TopicFailure(Operation operation, Exception cause) {

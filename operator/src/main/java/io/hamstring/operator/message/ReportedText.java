@@ -16,7 +16,16 @@ public final class ReportedText {
   }
 
   public static String shortened(String reported, int characters) {
-    var text = PrintableText.of(UrlPasswords.hide(reported));
+    return truncated(printable(reported), characters);
+  }
+
+  /** The text as one printable line without URL passwords. */
+  public static String printable(String text) {
+    return PrintableText.of(UrlPasswords.hide(text));
+  }
+
+  /** The text, or its first {@code characters} code points and an ellipsis. */
+  public static String truncated(String text, int characters) {
     return text.codePointCount(0, text.length()) <= characters
         ? text
         : text.substring(0, text.offsetByCodePoints(0, characters)) + "...";

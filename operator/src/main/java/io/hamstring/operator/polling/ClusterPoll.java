@@ -215,7 +215,7 @@ final class ClusterPoll {
         .forEach(
             (topic, failure) ->
                 topicFailures.put(topic, new TopicFailure(Operation.DESCRIBE, failure)));
-    var provisioner = new TopicProvisioner(admin, topicWarnings::add);
+    var provisioner = new TopicProvisioner(admin, topicWarnings::add, new HashSet<>());
     var provisioned =
         scope == Scope.CHANGED
             ? pipelines.stream()

@@ -1,6 +1,5 @@
 package io.hamstring.operator.resources;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -45,16 +44,16 @@ record ConfigMapUsers(KubernetesClient client) {
             ReservedPodNames.WORKER,
             ReservedPodNames.INSTANCE,
             KubernetesNames.ofPipeline(owner.getMetadata().getName()));
-    var stages = deployments.stream().map(ConfigMapUsers::stageOf).collect(Collectors.toSet());
+    var stages = deployments.stream().map(PipelineObjects::stageOf).collect(Collectors.toSet());
     var users = new ArrayList<PodSpec>();
     deployments.forEach(deployment -> users.add(deployment.getSpec().getTemplate().getSpec()));
     try {
       replicaSets(namespace, labels).stream()
-          .filter(set -> stages.contains(stageOf(set)))
+          .filter(set -> stages.contains(PipelineObjects.stageOf(set)))
           .forEach(set -> users.add(set.getSpec().getTemplate().getSpec()));
       if (!namesIn(users).containsAll(leftOver)) {
         client.pods().inNamespace(namespace).withLabels(labels).list().getItems().stream()
-            .filter(pod -> stages.contains(stageOf(pod)))
+            .filter(pod -> stages.contains(PipelineObjects.stageOf(pod)))
             .forEach(pod -> users.add(pod.getSpec()));
       }
     } catch (KubernetesClientException failed) {
@@ -87,9 +86,5 @@ record ConfigMapUsers(KubernetesClient client) {
 
   private static Set<String> namesIn(List<PodSpec> users) {
     return users.stream().flatMap(ReservedPodNames::configMapsOf).collect(Collectors.toSet());
-  }
-
-  private static String stageOf(HasMetadata object) {
-    return object.getMetadata().getLabels().getOrDefault(ReservedPodNames.COMPONENT, "");
   }
 }

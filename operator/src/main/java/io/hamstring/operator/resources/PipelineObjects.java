@@ -78,7 +78,7 @@ public final class PipelineObjects {
     return pods.stream().filter(pod -> stageOf(pod).equals(stage)).toList();
   }
 
-  private static String stageOf(HasMetadata object) {
+  static String stageOf(HasMetadata object) {
     return object.getMetadata().getLabels().getOrDefault(ReservedPodNames.COMPONENT, "");
   }
 

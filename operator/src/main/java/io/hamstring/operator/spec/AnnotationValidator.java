@@ -9,6 +9,7 @@ import static io.hamstring.operator.spec.PipelineAnnotations.STOP_FIRST;
 import static io.hamstring.operator.spec.PipelineAnnotations.TRUST_VERSION;
 
 import io.hamstring.contract.names.Incarnation.GroupInstanceId;
+import io.hamstring.operator.message.ReportedText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -110,13 +111,12 @@ record AnnotationValidator(PipelineAnnotations annotations, Optional<Pipeline> p
       String path, Stream<String> values, Predicate<String> isValid, String fault, String remedy) {
     return values
         .filter(isValid.negate())
-        .map(value -> SpecProblem.at(path, fault.formatted(shorten(value)), remedy));
-  }
-
-  private static String shorten(String value) {
-    return value.codePointCount(0, value.length()) <= MAX_QUOTED_LENGTH
-        ? value
-        : value.substring(0, value.offsetByCodePoints(0, MAX_QUOTED_LENGTH)) + "...";
+        .map(
+            value ->
+                SpecProblem.at(
+                    path,
+                    fault.formatted(ReportedText.truncated(value, MAX_QUOTED_LENGTH)),
+                    remedy));
   }
 
   private static String stageOf(String entry) {

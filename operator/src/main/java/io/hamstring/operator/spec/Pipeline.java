@@ -77,10 +77,6 @@ public record Pipeline(
     public FencingSettings {
       membersToRemove = Set.copyOf(membersToRemove);
     }
-
-    public FencingSettings(boolean enabled, Duration unresponsiveAfter, boolean lostNodes) {
-      this(enabled, unresponsiveAfter, lostNodes, Set.of());
-    }
   }
 
   Pipeline annotated(Set<String> membersToRemove, List<String> newGroups) {

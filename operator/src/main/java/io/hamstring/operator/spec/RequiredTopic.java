@@ -40,43 +40,6 @@ public record RequiredTopic(
     pipelineInputs = List.copyOf(pipelineInputs);
   }
 
-  /** A topic that is not a dead-letter topic. */
-  public RequiredTopic(
-      String name,
-      int partitions,
-      short replicationFactor,
-      Map<String, String> config,
-      Growth growth,
-      List<String> retentionSources,
-      List<String> pipelineInputs) {
-    this(
-        name,
-        partitions,
-        replicationFactor,
-        config,
-        growth,
-        retentionSources,
-        pipelineInputs,
-        false);
-  }
-
-  /** A topic whose replication factor depends on no other topic. */
-  public RequiredTopic(
-      String name,
-      int partitions,
-      short replicationFactor,
-      Map<String, String> config,
-      Growth growth,
-      List<String> retentionSources) {
-    this(name, partitions, replicationFactor, config, growth, retentionSources, List.of());
-  }
-
-  /** A topic that belongs to the pipeline, and whose retention depends on no other topic. */
-  public RequiredTopic(
-      String name, int partitions, short replicationFactor, Map<String, String> config) {
-    this(name, partitions, replicationFactor, config, Growth.ALLOWED, List.of());
-  }
-
   public boolean mayGrow() {
     return growth == Growth.ALLOWED || growth == Growth.UNLESS_READ_WITH_STATE;
   }

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -226,7 +227,10 @@ public final class SpecResolver {
             .toList(),
         alerts(spec.alerts),
         new FencingSettings(
-            spec.fencing.enabled, parse(spec.fencing.unresponsiveAfter), spec.fencing.lostNodes),
+            spec.fencing.enabled,
+            parse(spec.fencing.unresponsiveAfter),
+            spec.fencing.lostNodes,
+            Set.of()),
         PodTemplateParser.labelsOf(spec.template),
         spec.serviceAccount == null || spec.serviceAccount.annotations == null
             ? Map.of()

@@ -99,7 +99,8 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
         settings,
         Growth.FORBIDDEN_FOR_LOOKUP_TABLE,
         List.of(),
-        pipelineInputs);
+        pipelineInputs,
+        /* holdsDeadLetters= */ false);
   }
 
   private Growth growth(boolean isBetweenStages) {

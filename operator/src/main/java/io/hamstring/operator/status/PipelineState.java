@@ -34,17 +34,6 @@ public record PipelineState(
     WrittenStatus written,
     RecentRollouts rollouts) {
 
-  /** Creates the state of a pipeline without recent rollouts. */
-  public PipelineState(
-      ReconcileOutcome outcome,
-      List<StageWorkerStatus> workers,
-      Map<String, StagePlan> plans,
-      ScalingPlan scalingPlan,
-      PipelineConditions conditions,
-      WrittenStatus written) {
-    this(outcome, workers, plans, scalingPlan, conditions, written, RecentRollouts.NONE);
-  }
-
   /**
    * @param resource the reconciled resource, without spec and status
    * @param runningPipeline what the workers run with, or null

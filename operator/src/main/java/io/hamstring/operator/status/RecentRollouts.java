@@ -36,7 +36,8 @@ public record RecentRollouts(
     Map<String, Edit> suspects,
     Map<String, Instant> canaries) {
 
-  static final RecentRollouts NONE = new RecentRollouts(0, Map.of(), Map.of(), Map.of(), Map.of());
+  public static final RecentRollouts NONE =
+      new RecentRollouts(0, Map.of(), Map.of(), Map.of(), Map.of());
 
   /** How long after its rollout an edit is considered the likely cause of invalid records. */
   private static final Duration SUSPECTED_FOR = Duration.ofMinutes(10);

@@ -1,7 +1,5 @@
 package io.hamstring.operator.symptom;
 
-import io.hamstring.contract.PrintableText;
-import io.hamstring.contract.UrlPasswords;
 import io.hamstring.operator.message.ReportedText;
 import java.util.Arrays;
 import java.util.regex.Pattern;
@@ -57,14 +55,10 @@ public record Message(String text, Integer remedyIndex) {
   /** The same without control characters and URL passwords, which changes the remedy's index. */
   Message printable() {
     if (remedyIndex == null || remedyIndex < 0 || remedyIndex > text.length()) {
-      return plain(printable(text));
+      return plain(ReportedText.printable(text));
     }
-    var cause = printable(text.substring(0, remedyIndex));
-    return new Message(cause + printable(text.substring(remedyIndex)), cause.length());
-  }
-
-  private static String printable(String part) {
-    return PrintableText.of(UrlPasswords.hide(part));
+    var cause = ReportedText.printable(text.substring(0, remedyIndex));
+    return new Message(cause + ReportedText.printable(text.substring(remedyIndex)), cause.length());
   }
 
   @Override

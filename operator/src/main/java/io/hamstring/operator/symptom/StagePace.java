@@ -23,12 +23,8 @@ public record StagePace(
     boolean oldestFirst,
     Optional<Duration> maxWait) {
 
-  public static final StagePace UNLIMITED = new StagePace(Duration.ZERO, 0, false);
-
-  /** The pace of a stage without {@code maxWait}. */
-  public StagePace(Duration batchTimeout, int maxRecordsPerSecond, boolean oldestFirst) {
-    this(batchTimeout, maxRecordsPerSecond, oldestFirst, Optional.empty());
-  }
+  public static final StagePace UNLIMITED =
+      new StagePace(Duration.ZERO, 0, false, Optional.empty());
 
   /**
    * Reads these values from a worker's settings. A batch timeout that is set only in the stage's

@@ -53,12 +53,6 @@ public final class SymptomEvaluator {
 
   private SymptomEvaluator() {}
 
-  /** The symptoms of a stage that has had no active one so far. */
-  public static Map<SymptomType, ObservedCondition> evaluate(
-      MonitoredStage stage, ObservationWindow window, SymptomThresholds thresholds, Instant now) {
-    return evaluate(stage, window, thresholds, now, Map.of());
-  }
-
   /** The symptoms of a stage. The {@code active} ones stay until there is evidence of their end. */
   public static Map<SymptomType, ObservedCondition> evaluate(
       MonitoredStage stage,

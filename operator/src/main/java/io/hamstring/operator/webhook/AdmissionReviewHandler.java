@@ -38,10 +38,6 @@ public final class AdmissionReviewHandler {
     Stream<HamstringPipeline> thatMayUse(Set<String> names);
   }
 
-  public AdmissionReviewHandler(Candidates stored) {
-    this(stored, PipelinePolicy.NONE);
-  }
-
   public AdmissionReviewHandler(Candidates stored, PipelinePolicy policy) {
     this.stored = stored;
     this.policy = policy;

@@ -8,6 +8,7 @@ import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomType;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -41,7 +42,7 @@ class DayOfIncidentsTest {
   @MethodSource("seeds")
   void eachIncidentIsReportedOnceAndEndsAfterItsRemedy(long seed) {
     random = new Random(seed);
-    stage.setPace(new StagePace(Duration.ZERO, 0, seed % 2 == 0));
+    stage.setPace(new StagePace(Duration.ZERO, 0, seed % 2 == 0, Optional.empty()));
     resumeWork();
 
     play(120, minute -> minute == 10 ? 30 * CAPACITY : 20);

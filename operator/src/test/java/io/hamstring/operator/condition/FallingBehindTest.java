@@ -7,6 +7,7 @@ import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.symptom.StagePace;
 import io.hamstring.operator.symptom.SymptomType;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class FallingBehindTest {
   void transactionMarkersCountNeitherInRatesNorTowardsTheRateLimit() {
     stage.receive(40, 40);
     stage.process(10, 10);
-    stage.setPace(new StagePace(Duration.ZERO, 20, false));
+    stage.setPace(new StagePace(Duration.ZERO, 20, false, Optional.empty()));
     // Every other offset is a marker.
     for (int second = 5; second <= 500; second += 5) {
       stage.worker("w-0").report().recordsIn(10L * second);
@@ -76,7 +77,7 @@ class FallingBehindTest {
     stage.run(400);
     assertThat(condition()).startsWith("True HotPartition").contains("in-0", "alone receives 20");
 
-    stage.setPace(new StagePace(Duration.ZERO, 3, false));
+    stage.setPace(new StagePace(Duration.ZERO, 3, false, Optional.empty()));
     stage.run(5);
     assertThat(condition()).startsWith("True RateLimited");
 
@@ -171,7 +172,7 @@ class FallingBehindTest {
 
   @Test
   void theBatchTimeoutIsAdded() {
-    stage.setPace(new StagePace(Duration.ofMinutes(10), 0, false));
+    stage.setPace(new StagePace(Duration.ofMinutes(10), 0, false, Optional.empty()));
     stage.run(990);
     assertThat(stage.raised()).isEmpty();
 
@@ -181,7 +182,7 @@ class FallingBehindTest {
 
   @Test
   void withOldestFirstAPartitionMayWaitWhileTheWholeBacklogDrains() {
-    stage.setPace(new StagePace(Duration.ZERO, 0, true));
+    stage.setPace(new StagePace(Duration.ZERO, 0, true, Optional.empty()));
     stage.receive(50_000, 10);
     stage.run(5);
     stage.receive(10, 10);

@@ -68,7 +68,9 @@ class FirstLooksTest {
                     THRESHOLDS,
                     now,
                     pipelineConditions.activeIn("a"))));
-    verdicts.get("a").put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
+    verdicts
+        .get("a")
+        .put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, List.of(), now));
     pipelineConditions =
         pipelineConditions.afterObservation(
             new PipelineObservation(
@@ -80,7 +82,9 @@ class FirstLooksTest {
                 ReconcileBlocker.NONE,
                 List.of(workers),
                 verdicts,
-                false),
+                false,
+                false,
+                List.of()),
             TimeScale.REAL_TIME,
             now);
   }

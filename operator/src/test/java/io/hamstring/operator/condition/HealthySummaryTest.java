@@ -32,7 +32,9 @@ class HealthySummaryTest {
             ReconcileBlocker.NONE,
             List.of(),
             Map.of("work", symptoms),
-            false);
+            false,
+            false,
+            List.of());
     return PipelineConditions.notObserved()
         .afterObservation(look, TimeScale.REAL_TIME, T0)
         .afterObservation(look, TimeScale.REAL_TIME, T0.plusSeconds(120))

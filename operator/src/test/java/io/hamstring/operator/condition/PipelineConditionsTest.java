@@ -66,7 +66,9 @@ class PipelineConditionsTest {
         reconcileBlocker,
         workers,
         verdicts,
-        isApplyPending);
+        isApplyPending,
+        false,
+        List.of());
   }
 
   private void say(String stage, SymptomType type, ObservedCondition observedCondition) {
@@ -93,7 +95,7 @@ class PipelineConditionsTest {
   @Test
   void workersThatAreStillMissingAreNotCalledReady() {
     workers = List.of(new StageWorkerStatus("a", 1, 0, 0, StagePhase.ROLLING_OUT, T0, ""));
-    say("a", SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers.get(0), T0));
+    say("a", SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers.get(0), List.of(), T0));
 
     var conditions =
         PipelineConditions.notObserved().afterObservation(look(), TimeScale.REAL_TIME, T0);
@@ -342,15 +344,19 @@ class PipelineConditionsTest {
   void workerMayTakeMinutesToStartButNotWithAnError() {
     var starting = new StageWorkerStatus("a", 2, 1, 0, StagePhase.ROLLING_OUT, T0, "");
 
-    assertThat(WorkersSymptom.of(starting, T0.plusSeconds(179)).status()).isEqualTo(FALSE);
-    assertThat(WorkersSymptom.of(starting, T0.plusSeconds(180)).message())
+    assertThat(WorkersSymptom.of(starting, List.of(), T0.plusSeconds(179)).status())
+        .isEqualTo(FALSE);
+    assertThat(WorkersSymptom.of(starting, List.of(), T0.plusSeconds(180)).message())
         .isEqualTo(
             "stage a: 1/2 workers ready; inspect its pods with kubectl describe pod (see"
                 + " PodsNotReady in the runbook)");
-    assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).reason()).isEqualTo("PodsNotReady");
-    assertThat(WorkersSymptom.of(missing("a", 2, 1), T0).stopsStage()).isFalse();
-    assertThat(WorkersSymptom.of(missing("a", 2, 0), T0).stopsStage()).isTrue();
-    assertThat(WorkersSymptom.of(up("a").withRolloutHalted("w-1 is not in the group"), T0).reason())
+    assertThat(WorkersSymptom.of(missing("a", 2, 1), List.of(), T0).reason())
+        .isEqualTo("PodsNotReady");
+    assertThat(WorkersSymptom.of(missing("a", 2, 1), List.of(), T0).stopsStage()).isFalse();
+    assertThat(WorkersSymptom.of(missing("a", 2, 0), List.of(), T0).stopsStage()).isTrue();
+    assertThat(
+            WorkersSymptom.of(up("a").withRolloutHalted("w-1 is not in the group"), List.of(), T0)
+                .reason())
         .isEqualTo("RolloutHalted");
   }
 

@@ -27,6 +27,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,7 +46,7 @@ final class PolledStage {
   private final long[] committed = new long[2];
   private int[] arriving = {0, 0};
   private int[] capacity = {100, 100};
-  private StagePace pace = new StagePace(Duration.ZERO, 0, false);
+  private StagePace pace = new StagePace(Duration.ZERO, 0, false, Optional.empty());
   private boolean isKafkaDown;
   private long second;
   private Consumer<StageObservations> findings = poll -> {};

@@ -79,7 +79,7 @@ final class SimulatedOperator {
                 THRESHOLDS,
                 now,
                 conditions.activeIn(STAGE));
-    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, now));
+    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers, List.of(), now));
     var observation =
         new PipelineObservation(
             1,
@@ -90,7 +90,9 @@ final class SimulatedOperator {
             ReconcileBlocker.NONE,
             List.of(workers),
             Map.of(STAGE, symptoms),
-            false);
+            false,
+            false,
+            List.of());
     conditions = conditions.afterObservation(observation, TimeScale.REAL_TIME, now);
   }
 

@@ -46,7 +46,8 @@ class WorkersSymptomTest {
       for (int poll = 0; poll < 12; poll++) {
         now = now.plusSeconds(5);
         workers = counted(step).after(workers, now);
-        condition = condition.afterObservation(WorkersSymptom.of(workers, now), times, now);
+        condition =
+            condition.afterObservation(WorkersSymptom.of(workers, List.of(), now), times, now);
       }
       seen.append(condition.observed().reason().equals("PodsNotReady") ? '!' : '.');
     }
@@ -65,14 +66,16 @@ class WorkersSymptomTest {
   @Test
   void failedRolloutStartsWithTheFailureAndEndsWithTheAction() {
     assertThat(
-            WorkersSymptom.of(counted("1/1").withRolloutFailed("it fails; fix it"), T0).message())
+            WorkersSymptom.of(counted("1/1").withRolloutFailed("it fails; fix it"), List.of(), T0)
+                .message())
         .startsWith("stage a: it fails; fix it (see ");
   }
 
   @ParameterizedTest
   @CsvSource({"2/2, FALSE", "1/2, TRUE"})
   void adviceForAFailedRolloutEndsWithThatRollout(String step, ConditionStatus expected) {
-    var failed = WorkersSymptom.of(counted("2/2").withRolloutFailed("it fails; revert it"), T0);
+    var failed =
+        WorkersSymptom.of(counted("2/2").withRolloutFailed("it fails; revert it"), List.of(), T0);
     var numbers = counted(step);
     var fixed = new StageWorkerStatus("a", 2, numbers.ready(), 0, StagePhase.ROLLING_OUT, T0, "");
     var times =
@@ -89,8 +92,10 @@ class WorkersSymptomTest {
 
   @Test
   void messageOfAFailedRolloutFollowsItsPlan() {
-    var failed = WorkersSymptom.of(counted("2/2").withRolloutFailed("it fails; revert it"), T0);
-    var retried = WorkersSymptom.of(counted("2/2").withRolloutFailed("it is retried; wait"), T0);
+    var failed =
+        WorkersSymptom.of(counted("2/2").withRolloutFailed("it fails; revert it"), List.of(), T0);
+    var retried =
+        WorkersSymptom.of(counted("2/2").withRolloutFailed("it is retried; wait"), List.of(), T0);
 
     assertThat(failed.isOutdatedBy(retried)).isTrue();
   }

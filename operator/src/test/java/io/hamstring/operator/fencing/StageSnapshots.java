@@ -253,7 +253,7 @@ final class StageSnapshots {
             "group",
             "dns-",
             SESSION,
-            new FencingSettings(true, Duration.ofSeconds(5), lostNodes),
+            new FencingSettings(true, Duration.ofSeconds(5), lostNodes, Set.of()),
             false);
     return new StageSnapshot(
         stage,

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -125,7 +126,8 @@ class SeparateControllerTest {
         new TopicFailure(TopicFailure.Operation.DESCRIBE, new UnknownTopicOrPartitionException());
     var failures = new HashMap<>(Map.of(input + "-out", missing, input + "-dead", missing));
 
-    new TopicProvisioner(admin, warnings::add).provision(topics, Map.of(), failures, 1);
+    new TopicProvisioner(admin, warnings::add, new HashSet<>())
+        .provision(topics, Map.of(), failures, 1);
 
     assertThat(failures).isEmpty();
   }

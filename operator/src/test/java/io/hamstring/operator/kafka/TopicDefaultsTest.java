@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -159,7 +160,7 @@ class TopicDefaultsTest {
         """
             .formatted(config);
     var missing = new TopicFailure(Operation.DESCRIBE, new UnknownTopicOrPartitionException());
-    new TopicProvisioner(admin(), warnings::add)
+    new TopicProvisioner(admin(), warnings::add, new HashSet<>())
         .provision(
             TestSpecs.resolve(spec).pipeline().orElseThrow().topics(),
             Map.of(),
@@ -218,7 +219,14 @@ class TopicDefaultsTest {
     var inputs = List.of("in");
     var topic =
         new RequiredTopic(
-            "out", 1, (short) replicas, config, RequiredTopic.Growth.ALLOWED, inputs, inputs);
+            "out",
+            1,
+            (short) replicas,
+            config,
+            RequiredTopic.Growth.ALLOWED,
+            inputs,
+            inputs,
+            /* holdsDeadLetters= */ false);
     var nodes = IntStream.range(0, inputReplicas).mapToObj(id -> new Node(id, "", 0)).toList();
     var input =
         new TopicDescription(
@@ -226,7 +234,7 @@ class TopicDefaultsTest {
     var failures = new HashMap<String, TopicFailure>();
     failures.put(
         "out", new TopicFailure(Operation.DESCRIBE, new UnknownTopicOrPartitionException()));
-    new TopicProvisioner(admin(), warnings::add)
+    new TopicProvisioner(admin(), warnings::add, new HashSet<>())
         .provision(List.of(topic), Map.of("in", input), failures, brokers);
     return failures.get("out");
   }

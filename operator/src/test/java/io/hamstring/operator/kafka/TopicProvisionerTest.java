@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure;
 import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure.Operation;
-import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.spec.RequiredTopics;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -36,8 +37,8 @@ class TopicProvisionerTest {
                 new Class<?>[] {Admin.class},
                 (proxy, method, arguments) -> new Created(Map.of("in", failed(failure))));
     var failures = new HashMap<>(Map.of("in", MISSING));
-    new TopicProvisioner(admin, warning -> {})
-        .provision(List.of(new RequiredTopic("in", 1, (short) 1, Map.of())), Map.of(), failures, 1);
+    new TopicProvisioner(admin, warning -> {}, new HashSet<>())
+        .provision(List.of(RequiredTopics.of("in", 1, (short) 1, Map.of())), Map.of(), failures, 1);
     return failures.get("in");
   }
 

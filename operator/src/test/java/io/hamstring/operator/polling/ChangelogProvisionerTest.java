@@ -19,6 +19,7 @@ import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure.Operation;
 import io.hamstring.operator.kafka.TopicWarning;
 import io.hamstring.operator.polling.TelemetryPoller.PollListener;
 import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.spec.RequiredTopics;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
 import io.hamstring.operator.telemetry.StageObservations;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,7 +74,7 @@ class ChangelogProvisionerTest {
             }
           },
           store);
-  private List<RequiredTopic> managed = List.of(new RequiredTopic("in", 2, (short) 3, Map.of()));
+  private List<RequiredTopic> managed = List.of(RequiredTopics.of("in", 2, (short) 3, Map.of()));
 
   private CreateTopicsResult create(Collection<?> topics) {
     topics.forEach(topic -> requests.add((NewTopic) topic));
@@ -113,7 +115,8 @@ class ChangelogProvisionerTest {
                         List.of(),
                         span,
                         false,
-                        Set.of()))));
+                        Set.of())),
+                Set.of()));
     var admin =
         (Admin)
             Proxy.newProxyInstance(
@@ -132,7 +135,8 @@ class ChangelogProvisionerTest {
                 new TopicFailure(Operation.DESCRIBE, new UnknownTopicOrPartitionException())));
     var warnings = new ArrayList<TopicWarning>();
     var changelogs = new ChangelogProvisioner(pipelines, store);
-    changelogs.provision(new TopicProvisioner(admin, warnings::add), Map.of(), failures, 2);
+    changelogs.provision(
+        new TopicProvisioner(admin, warnings::add, new HashSet<>()), Map.of(), failures, 2);
     notifier.warn(pipelines, warnings, changelogs, new RetentionPoller(), ClusterPoll.Scope.ALL);
     return changelogs.problemsOf(STAGE, failures, new ChangelogSettingsCheck()).failures();
   }
@@ -155,7 +159,7 @@ class ChangelogProvisionerTest {
   void changelogInheritsDurabilityButNotRetention() {
     var config =
         Map.of("min.insync.replicas", "2", "retention.ms", "1", "cleanup.policy", "delete");
-    managed = List.of(new RequiredTopic("in", 2, (short) 3, config));
+    managed = List.of(RequiredTopics.of("in", 2, (short) 3, config));
 
     poll(stateful());
 

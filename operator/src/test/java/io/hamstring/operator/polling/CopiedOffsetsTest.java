@@ -42,7 +42,8 @@ class CopiedOffsetsTest implements PollListener {
                       List.of(),
                       SPAN,
                       false,
-                      Set.of()))));
+                      Set.of())),
+              Set.of()));
 
   private final TelemetryStore store = new TelemetryStore();
   private final List<String> events = new ArrayList<>();

@@ -62,7 +62,13 @@ class ManyPipelinesTest {
             Set.of());
     poller.watch(
         new PipelinePollConfig(
-            key, cluster, GroupProtocol.CLASSIC, Duration.ZERO, List.of(), List.of(stage)));
+            key,
+            cluster,
+            GroupProtocol.CLASSIC,
+            Duration.ZERO,
+            List.of(),
+            List.of(stage),
+            Set.of()));
     return key;
   }
 

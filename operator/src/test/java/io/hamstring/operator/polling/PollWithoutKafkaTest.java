@@ -51,7 +51,8 @@ class PollWithoutKafkaTest {
                 List.of(),
                 Duration.ofMinutes(10),
                 false,
-                Set.of())));
+                Set.of())),
+        Set.of());
   }
 
   private static TelemetryPoller watch(
@@ -162,7 +163,8 @@ class PollWithoutKafkaTest {
                       List.of(),
                       Duration.ofMinutes(10),
                       false,
-                      Set.of()))));
+                      Set.of())),
+              Set.of()));
       poller.watch(good);
 
       await().atMost(Duration.ofSeconds(20)).until(() -> store.of(STAGE).isPresent());

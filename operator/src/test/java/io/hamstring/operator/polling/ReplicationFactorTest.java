@@ -11,7 +11,7 @@ import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
 import io.hamstring.operator.runtime.NameIndex;
-import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.spec.RequiredTopics;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.TelemetryStore;
@@ -116,8 +116,8 @@ class ReplicationFactorTest {
               GroupProtocol.CLASSIC,
               Duration.ZERO,
               List.of(
-                  new RequiredTopic("three", 1, (short) 3, Map.of()),
-                  new RequiredTopic("five", 1, (short) 5, Map.of())),
+                  RequiredTopics.of("three", 1, (short) 3, Map.of()),
+                  RequiredTopics.of("five", 1, (short) 5, Map.of())),
               List.of(
                   new StagePollConfig(
                       stage,
@@ -127,7 +127,8 @@ class ReplicationFactorTest {
                       List.of(),
                       Duration.ofMinutes(10),
                       false,
-                      Set.of()))));
+                      Set.of())),
+              Set.of()));
 
       var topics =
           patiently.until(

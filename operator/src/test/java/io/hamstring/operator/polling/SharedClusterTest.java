@@ -12,7 +12,7 @@ import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
 import io.hamstring.operator.runtime.NameIndex;
-import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.spec.RequiredTopics;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.SharedName;
 import io.hamstring.operator.telemetry.StageObservation;
@@ -91,7 +91,7 @@ class SharedClusterTest {
             GroupProtocol.CLASSIC,
             Duration.ZERO,
             Stream.of("-in", "-out", "-dead")
-                .map(suffix -> new RequiredTopic(name + suffix, partitions, (short) 1, config))
+                .map(suffix -> RequiredTopics.of(name + suffix, partitions, (short) 1, config))
                 .toList(),
             List.of(
                 new StagePollConfig(
@@ -102,7 +102,8 @@ class SharedClusterTest {
                     List.of(name + "-out", name + "-dead"),
                     Duration.ofMinutes(10),
                     true,
-                    exclusive))));
+                    exclusive)),
+            Set.of()));
   }
 
   private void eventually(String name, Consumer<StageObservation> assertion) {

@@ -110,6 +110,7 @@ class SlowBrokerPollTest {
             GroupProtocol.CLASSIC,
             Duration.ZERO,
             List.of(),
-            List.of(stage)));
+            List.of(stage),
+            Set.of()));
   }
 }

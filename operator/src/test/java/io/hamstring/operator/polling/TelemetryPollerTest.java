@@ -16,6 +16,7 @@ import io.hamstring.operator.polling.TelemetryPoller.PollListener;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.RequiredTopic;
 import io.hamstring.operator.spec.RequiredTopic.Growth;
+import io.hamstring.operator.spec.RequiredTopics;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
@@ -137,7 +138,7 @@ class TelemetryPollerTest {
         GroupProtocol.CLASSIC,
         Duration.ZERO,
         kept.stream()
-            .map(topic -> new RequiredTopic(topic, 2, (short) 3, Map.of("retention.ms", "60000")))
+            .map(topic -> RequiredTopics.of(topic, 2, (short) 3, Map.of("retention.ms", "60000")))
             .toList(),
         List.of(
             new StagePollConfig(
@@ -148,7 +149,8 @@ class TelemetryPollerTest {
                 List.of(),
                 Duration.ofMinutes(10),
                 false,
-                Set.of())));
+                Set.of())),
+        Set.of());
   }
 
   @Test
@@ -220,8 +222,9 @@ class TelemetryPollerTest {
             larger.kafkaCluster(),
             GroupProtocol.CLASSIC,
             Duration.ZERO,
-            List.of(new RequiredTopic("made", 4, (short) 1, Map.of())),
-            larger.stages()));
+            List.of(RequiredTopics.of("made", 4, (short) 1, Map.of())),
+            larger.stages(),
+            Set.of()));
     seen("made", window -> window.latest().partitions().size() == 4);
     assertThat(grown).containsExactly("made PartitionIncrease[topic=made, from=2, to=4]");
     telemetryPoller.watch(
@@ -440,7 +443,8 @@ class TelemetryPollerTest {
         GroupProtocol.CLASSIC,
         Duration.ZERO,
         List.of(topics),
-        plain.stages());
+        plain.stages(),
+        Set.of());
   }
 
   private static void create(String topic, Map<String, String> config) throws Exception {
@@ -460,9 +464,9 @@ class TelemetryPollerTest {
     telemetryPoller.watch(
         managing(
             "guest",
-            new RequiredTopic("theirs", 6, (short) 1, Map.of(), Growth.FORBIDDEN, List.of()),
-            new RequiredTopic("absent", 6, (short) 1, Map.of(), Growth.FORBIDDEN, List.of())));
-    telemetryPoller.watch(managing("owner", new RequiredTopic("theirs", 2, (short) 1, Map.of())));
+            RequiredTopics.of("theirs", 6, (short) 1, Map.of(), Growth.FORBIDDEN, List.of()),
+            RequiredTopics.of("absent", 6, (short) 1, Map.of(), Growth.FORBIDDEN, List.of())));
+    telemetryPoller.watch(managing("owner", RequiredTopics.of("theirs", 2, (short) 1, Map.of())));
 
     seen("guest", window -> window.latest().partitions().size() >= 8);
     assertThat(describe("theirs").partitions()).hasSize(2);
@@ -484,22 +488,22 @@ class TelemetryPollerTest {
     telemetryPoller.watch(
         managing(
             "heir",
-            new RequiredTopic(
+            RequiredTopics.of(
                 "after-hour", 1, (short) 3, Map.of(), Growth.ALLOWED, List.of("hour")),
-            new RequiredTopic(
+            RequiredTopics.of(
                 "after-month",
                 1,
                 (short) 3,
                 Map.of(),
                 Growth.ALLOWED,
                 List.of("after-hour", "hour", "month")),
-            new RequiredTopic(
+            RequiredTopics.of(
                 "after-ever", 1, (short) 3, Map.of(), Growth.ALLOWED, List.of("ever", "month")),
-            new RequiredTopic(
+            RequiredTopics.of(
                 "after-table", 1, (short) 3, Map.of(), Growth.ALLOWED, List.of("table")),
-            new RequiredTopic(
+            RequiredTopics.of(
                 "after-aging", 1, (short) 3, Map.of(), Growth.ALLOWED, List.of("aging-table")),
-            new RequiredTopic(
+            RequiredTopics.of(
                 "stated",
                 1,
                 (short) 3,
@@ -590,7 +594,7 @@ class TelemetryPollerTest {
   }
 
   private static RequiredTopic after(String source, String name, Map<String, String> config) {
-    return new RequiredTopic(name, 1, (short) 1, config, Growth.ALLOWED, List.of(source));
+    return RequiredTopics.of(name, 1, (short) 1, config, Growth.ALLOWED, List.of(source));
   }
 
   @Test
@@ -640,7 +644,7 @@ class TelemetryPollerTest {
             GroupProtocol.CLASSIC,
             Duration.ZERO,
             List.of(
-                new RequiredTopic(
+                RequiredTopics.of(
                     "orders",
                     6,
                     (short) 3,
@@ -656,7 +660,8 @@ class TelemetryPollerTest {
                     List.of(),
                     Duration.ofMinutes(10),
                     true,
-                    Set.of()))));
+                    Set.of())),
+            Set.of()));
     var changelog = "g-changelog-orders";
     var patiently = await().atMost(PATIENCE).ignoreExceptions();
 
@@ -685,8 +690,9 @@ class TelemetryPollerTest {
             cluster(),
             GroupProtocol.CLASSIC,
             Duration.ZERO,
-            List.of(new RequiredTopic(input, 4, (short) 1, Map.of(), growth, List.of())),
-            counter.stages()));
+            List.of(RequiredTopics.of(input, 4, (short) 1, Map.of(), growth, List.of())),
+            counter.stages(),
+            Set.of()));
   }
 
   @Test

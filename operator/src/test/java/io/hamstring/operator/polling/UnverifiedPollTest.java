@@ -113,7 +113,8 @@ class UnverifiedPollTest {
             GroupProtocol.CLASSIC,
             Duration.ZERO,
             List.of(),
-            List.of(stage)));
+            List.of(stage),
+            Set.of()));
   }
 
   private void eventually(Consumer<StageObservation> assertion) {

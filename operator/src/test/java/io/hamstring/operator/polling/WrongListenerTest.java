@@ -107,7 +107,8 @@ class WrongListenerTest {
                     List.of(),
                     Duration.ofMinutes(10),
                     false,
-                    Set.of()))));
+                    Set.of())),
+            Set.of()));
     return stage;
   }
 

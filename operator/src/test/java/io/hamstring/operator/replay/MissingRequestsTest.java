@@ -12,6 +12,7 @@ import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure;
 import io.hamstring.operator.kafka.TopicWarning;
 import io.hamstring.operator.replay.runtime.KafkaStageGroup;
 import io.hamstring.operator.spec.RequiredTopic;
+import io.hamstring.operator.spec.RequiredTopics;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.telemetry.Partition;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -92,13 +94,14 @@ class MissingRequestsTest {
 
   private TopicFailure provision(String name, KafkaCluster cluster) {
     var topic =
-        new RequiredTopic(
+        RequiredTopics.of(
             name, 1, (short) 1, Map.of(), RequiredTopic.Growth.ALLOWED, List.of("in"));
     var missing =
         new TopicFailure(TopicFailure.Operation.DESCRIBE, new UnknownTopicOrPartitionException());
     var failures = new HashMap<>(Map.of(name, missing));
     try (var admin = cluster.createClient("test")) {
-      new TopicProvisioner(admin, warnings::add).provision(List.of(topic), Map.of(), failures, 1);
+      new TopicProvisioner(admin, warnings::add, new HashSet<>())
+          .provision(List.of(topic), Map.of(), failures, 1);
     }
     return failures.get(name);
   }

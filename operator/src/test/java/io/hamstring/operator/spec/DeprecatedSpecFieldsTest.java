@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.api.v1alpha1.HamstringPipelineCrd;
 import java.time.Duration;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +59,7 @@ class DeprecatedSpecFieldsTest {
                     + "guard: {enabled: false, unresponsiveAfter: 1m, lostNodes: true}"));
 
     assertThat(SpecResolver.resolve(stored, TestSpecs.IDENTITY).pipeline().orElseThrow().fencing())
-        .isEqualTo(new Pipeline.FencingSettings(false, Duration.ofMinutes(1), true));
+        .isEqualTo(new Pipeline.FencingSettings(false, Duration.ofMinutes(1), true, Set.of()));
   }
 
   @Test
@@ -70,7 +71,7 @@ class DeprecatedSpecFieldsTest {
                 + "fencing: {unresponsiveAfter: 10s, lostNodes: false}");
 
     assertThat(resolution.pipeline().orElseThrow().fencing())
-        .isEqualTo(new Pipeline.FencingSettings(true, Duration.ofMinutes(1), true));
+        .isEqualTo(new Pipeline.FencingSettings(true, Duration.ofMinutes(1), true, Set.of()));
   }
 
   @Test

@@ -52,7 +52,8 @@ class PipelineMetricsTest {
             Map.of(),
             ScalingPlan.NONE,
             PipelineConditions.notObserved(),
-            null));
+            null,
+            RecentRollouts.NONE));
   }
 
   private static String workers(String state, int count) {
@@ -133,7 +134,15 @@ class PipelineMetricsTest {
                 "b",
                 Map.of(SymptomType.POISON_RECORDS, active("RecordsSkipped"))));
     states.put(
-        DNS, new PipelineState(outcome(), List.of(), Map.of(), ScalingPlan.NONE, conditions, null));
+        DNS,
+        new PipelineState(
+            outcome(),
+            List.of(),
+            Map.of(),
+            ScalingPlan.NONE,
+            conditions,
+            null,
+            RecentRollouts.NONE));
 
     var series =
         "hamstring_pipeline_problem{condition=\"%s\",namespace=\"security\",pipeline=\"dns\",reason=\"%s\",stage=\"%s\"} 1.0";
@@ -164,7 +173,13 @@ class PipelineMetricsTest {
     states.put(
         DNS,
         new PipelineState(
-            outcome(resolved), List.of(), Map.of(), ScalingPlan.NONE, conditions, null));
+            outcome(resolved),
+            List.of(),
+            Map.of(),
+            ScalingPlan.NONE,
+            conditions,
+            null,
+            RecentRollouts.NONE));
 
     var name = "hamstring_stage_lookup_table_feeder_behind";
     var series = name + "{feeder=\"%s\",namespace=\"security\",pipeline=\"dns\",stage=\"%s\"} 1.0";

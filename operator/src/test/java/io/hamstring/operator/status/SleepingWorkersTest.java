@@ -147,7 +147,7 @@ class SleepingWorkersTest {
         workers.get(0).isAsleep()
             ? SymptomEvaluator.evaluateAsleep(STAGE, window, THRESHOLDS, now, active)
             : SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, now, active);
-    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers.get(0), now));
+    symptoms.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(workers.get(0), List.of(), now));
     var look =
         new PipelineObservation(
             1,
@@ -158,7 +158,9 @@ class SleepingWorkersTest {
             ReconcileBlocker.NONE,
             workers,
             Map.of("a", symptoms),
-            false);
+            false,
+            false,
+            List.of());
     conditions = conditions.afterObservation(look, TimeScale.REAL_TIME, now);
   }
 

@@ -202,7 +202,8 @@ class StateUsageStatusTest {
             Map.of(),
             ScalingPlan.NONE,
             PipelineConditions.notObserved(),
-            new PipelineState.WrittenStatus(null, T0, 0));
+            new PipelineState.WrittenStatus(null, T0, 0),
+            RecentRollouts.NONE);
     new PipelineMetrics(registry, () -> Map.of(key, state), store, Set::of);
     return new StatusBuilder(store).build(state, T0).stages.get(0);
   }

@@ -107,8 +107,9 @@ class StatusBuilderTest {
                     StagePace.UNLIMITED),
                 telemetryStore.of(key).orElseThrow(),
                 thresholds,
-                now);
-        ofStage.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(stage, now));
+                now,
+                Map.of());
+        ofStage.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(stage, List.of(), now));
         symptoms.put(stage.stage(), ofStage);
       }
       conditions =
@@ -122,7 +123,9 @@ class StatusBuilderTest {
                   ReconcileBlocker.NONE,
                   workers,
                   symptoms,
-                  false),
+                  false,
+                  false,
+                  List.of()),
               TimeScale.REAL_TIME,
               now);
     }
@@ -144,7 +147,8 @@ class StatusBuilderTest {
                 Map.of(),
                 ScalingPlan.NONE,
                 conditions,
-                new WrittenStatus(null, Instant.EPOCH, 0)),
+                new WrittenStatus(null, Instant.EPOCH, 0),
+                RecentRollouts.NONE),
             StageObservations.T0.plusSeconds(60));
   }
 

@@ -345,7 +345,9 @@ class WaitingRecordsTest {
                 new StageWorkerStatus("b", 1, 1, 0, StagePhase.RUNNING, T0, ""))
             .subList(0, pipeline.stages().size());
     var plans = Map.of("a", plan());
-    var before = new PipelineState(outcome, workers, plans, ScalingPlan.NONE, conditions, null);
+    var before =
+        new PipelineState(
+            outcome, workers, plans, ScalingPlan.NONE, conditions, null, RecentRollouts.NONE);
     conditions =
         evaluator
             .afterPoll(before, workers, plans, ScalingPlan.NONE, T0.plusSeconds(second))

@@ -21,6 +21,7 @@ import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +57,8 @@ class FencingSymptomsTest {
     var window =
         ObservationWindow.startingWith(
             THRESHOLDS.longestWindow(), PersistedWindow.EMPTY, stageObservation);
-    return SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(second)).get(type);
+    return SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(second), Map.of())
+        .get(type);
   }
 
   private static StageObservation blocked(OpenTransaction by) {
@@ -123,7 +125,7 @@ class FencingSymptomsTest {
     assertThat(blockedByTransaction(window, 300).message())
         .contains("for 5m to start in in-0", "; wait until spec.timeouts.transaction");
     assertThat(
-            SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(300))
+            SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(300), Map.of())
                 .get(SymptomType.INPUT_WITHOUT_OUTPUT)
                 .message())
         .contains("A transaction blocks in-0", "BlockedByTransaction");
@@ -138,7 +140,7 @@ class FencingSymptomsTest {
   }
 
   private static ObservedCondition blockedByTransaction(ObservationWindow window, long second) {
-    return SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(second))
+    return SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(second), Map.of())
         .get(SymptomType.BLOCKED_BY_TRANSACTION);
   }
 
@@ -236,7 +238,7 @@ class FencingSymptomsTest {
   }
 
   private static ObservedCondition stalled(ObservationWindow window, long second) {
-    return SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(second))
+    return SymptomEvaluator.evaluate(STAGE, window, THRESHOLDS, T0.plusSeconds(second), Map.of())
         .get(SymptomType.PARTITION_STALLED);
   }
 }

@@ -95,7 +95,7 @@ final class ObservedStage {
   }
 
   Map<SymptomType, ObservedCondition> verdicts(long at) {
-    return SymptomEvaluator.evaluate(stage, window, thresholds, T0.plusSeconds(at));
+    return SymptomEvaluator.evaluate(stage, window, thresholds, T0.plusSeconds(at), Map.of());
   }
 
   ObservedCondition verdictWithoutWorkers(SymptomType type) {

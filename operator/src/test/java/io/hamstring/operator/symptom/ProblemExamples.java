@@ -309,7 +309,7 @@ final class ProblemExamples {
     var workers =
         new StageWorkerStatus("detector", 2, 0, 0, StagePhase.RUNNING, null, "", false, List.of());
     Stream.of(workers, workers.withRolloutFailed(ADVICE), workers.withRolloutHalted(ERROR))
-        .forEach(one -> found.add(WorkersSymptom.of(one, T0)));
+        .forEach(one -> found.add(WorkersSymptom.of(one, List.of(), T0)));
   }
 
   private static Report worker() {

@@ -20,7 +20,7 @@ class AdmissionReviewHandlerTest {
 
   private final List<HamstringPipeline> stored = new ArrayList<>();
   private final AdmissionReviewHandler reviews =
-      new AdmissionReviewHandler(names -> stored.stream());
+      new AdmissionReviewHandler(names -> stored.stream(), PipelinePolicy.NONE);
 
   private static ObjectNode pipeline(String name, String spec) {
     var pipeline = MAPPER.createObjectNode();

@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import io.hamstring.broker.RecordJson;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.operator.message.ReportedText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,10 +33,11 @@ final class ExceptionGroups {
   private record Message(String exception, String text) {}
 
   void add(DeadLetter letter) {
-    var exception = shortened(letter.exception());
+    var exception = ReportedText.truncated(letter.exception(), MAX_TEXT_LENGTH);
     var group = groups.add(exception, () -> new Group(exception));
     group.add(letter);
-    var message = new Message(group.exception, shortened(letter.message()));
+    var message =
+        new Message(group.exception, ReportedText.truncated(letter.message(), MAX_TEXT_LENGTH));
     messages.add(message, () -> message);
     total++;
   }
@@ -86,14 +88,10 @@ final class ExceptionGroups {
     return rows;
   }
 
-  private static String shortened(String text) {
-    return text.codePointCount(0, text.length()) <= MAX_TEXT_LENGTH
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_LENGTH)) + "...";
-  }
-
   private static String row(String label, String text) {
-    return "  " + Strings.padEnd(label, "valueBase64  ".length(), ' ') + shortened(text);
+    return "  "
+        + Strings.padEnd(label, "valueBase64  ".length(), ' ')
+        + ReportedText.truncated(text, MAX_TEXT_LENGTH);
   }
 
   private static final class Group {

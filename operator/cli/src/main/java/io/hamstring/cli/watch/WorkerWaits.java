@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -36,27 +37,15 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
 
   /** A line for each container that the kubelet cannot start. */
   public List<String> containers() {
-    return pods()
-        .flatMap(
-            pod ->
-                containersOf(pod)
-                    .filter(
-                        container ->
-                            container.getState() != null
-                                && container.getState().getWaiting() != null)
-                    .filter(
-                        container ->
-                            CANNOT_START.contains(container.getState().getWaiting().getReason()))
-                    .map(
-                        container ->
-                            "stage %s: container %s cannot start: %s"
-                                .formatted(
-                                    stageOf(pod),
-                                    container.getName(),
-                                    container.getState().getWaiting().getMessage())))
-        .map(PrintableText::of)
-        .distinct()
-        .toList();
+    return containerLines(
+        container ->
+            container.getState() != null
+                && container.getState().getWaiting() != null
+                && CANNOT_START.contains(container.getState().getWaiting().getReason()),
+        (stage, container) ->
+            "stage %s: container %s cannot start: %s"
+                .formatted(
+                    stage, container.getName(), container.getState().getWaiting().getMessage()));
   }
 
   /** Whether a container has exited with an error. */
@@ -73,25 +62,23 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
 
   /** A line for each container that keeps terminating. */
   public List<String> crashLoops() {
+    return containerLines(
+        container ->
+            container.getRestartCount() >= MAX_FAILED_STARTS
+                && container.getState().getWaiting() != null
+                && container.getLastState().getTerminated() != null,
+        (stage, container) -> {
+          var end = container.getLastState().getTerminated();
+          return "stage %s cannot start: container %s keeps terminating with exit code %d%s"
+              .formatted(stage, container.getName(), end.getExitCode(), causeOf(end.getMessage()));
+        });
+  }
+
+  private List<String> containerLines(
+      Predicate<ContainerStatus> isAffected, BiFunction<String, ContainerStatus, String> line) {
     return pods()
         .flatMap(
-            pod ->
-                containersOf(pod)
-                    .filter(
-                        container ->
-                            container.getRestartCount() >= MAX_FAILED_STARTS
-                                && container.getState().getWaiting() != null
-                                && container.getLastState().getTerminated() != null)
-                    .map(
-                        container ->
-                            ("stage %s cannot start: container %s keeps terminating with exit"
-                                    + " code %d%s")
-                                .formatted(
-                                    stageOf(pod),
-                                    container.getName(),
-                                    container.getLastState().getTerminated().getExitCode(),
-                                    causeOf(
-                                        container.getLastState().getTerminated().getMessage()))))
+            pod -> containersOf(pod).filter(isAffected).map(one -> line.apply(stageOf(pod), one)))
         .map(PrintableText::of)
         .distinct()
         .toList();

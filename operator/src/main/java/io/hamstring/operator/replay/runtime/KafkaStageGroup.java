@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -162,19 +163,23 @@ public final class KafkaStageGroup implements StageGroup {
    */
   private Collection<TransactionListing> openTransactions() {
     var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
-    Supplier<Future<Collection<TransactionListing>>> listed =
+    return kafka.read(
+        "list transactions",
         () ->
-            admin
-                .listTransactions(ongoing)
-                .all()
-                .toCompletionStage()
-                .exceptionallyCompose(
-                    failure ->
-                        AdminErrorClassifier.isUnsupported(failure)
-                            ? CompletableFuture.completedStage(List.of())
-                            : CompletableFuture.failedStage(failure))
-                .toCompletableFuture();
-    return kafka.read("list transactions", listed);
+            emptyOn(
+                AdminErrorClassifier::isUnsupported,
+                admin.listTransactions(ongoing).all().toCompletionStage()));
+  }
+
+  private static <T> Future<Collection<T>> emptyOn(
+      Predicate<Throwable> isExpected, CompletionStage<Collection<T>> response) {
+    return response
+        .exceptionallyCompose(
+            failure ->
+                isExpected.test(failure)
+                    ? CompletableFuture.completedStage(List.of())
+                    : CompletableFuture.failedStage(failure))
+        .toCompletableFuture();
   }
 
   private Collection<MemberDescription> ownMembers() {
@@ -192,21 +197,17 @@ public final class KafkaStageGroup implements StageGroup {
 
   private Collection<MemberDescription> members() {
     var group = stage.group();
-    Supplier<Future<Collection<MemberDescription>>> description =
+    Supplier<CompletionStage<Collection<MemberDescription>>> members =
         () ->
             admin
                 .describeConsumerGroups(List.of(group))
                 .describedGroups()
                 .get(group)
                 .toCompletionStage()
-                .thenApply(ConsumerGroupDescription::members)
-                .exceptionallyCompose(
-                    failure ->
-                        AdminErrorClassifier.isUnknownMember(failure)
-                            ? CompletableFuture.completedStage(List.of())
-                            : CompletableFuture.failedStage(failure))
-                .toCompletableFuture();
-    return kafka.read("describe group " + group, description);
+                .thenApply(ConsumerGroupDescription::members);
+    return kafka.read(
+        "describe group " + group,
+        () -> emptyOn(AdminErrorClassifier::isUnknownMember, members.get()));
   }
 
   private boolean isWorker(MemberDescription member) {

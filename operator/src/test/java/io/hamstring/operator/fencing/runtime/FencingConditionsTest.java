@@ -107,7 +107,8 @@ class FencingConditionsTest {
                             StagePace.UNLIMITED),
                         window,
                         THRESHOLDS,
-                        Instant.now())
+                        Instant.now(),
+                        Map.of())
                     .get(type))
         .orElse(ObservedCondition.unknown("", ""));
   }

@@ -329,7 +329,7 @@ class FencingControllerTest {
         var frozen = group.join(protocol, "b", 1);
         var serverOfSurvivor = new FreezableWorker(group.pod("a"));
         var serverOfFrozen = new FreezableWorker(group.pod("b"))) {
-      group.change(new FencingSettings(true, Duration.ofSeconds(1), true));
+      group.change(new FencingSettings(true, Duration.ofSeconds(1), true, Set.of()));
       awaitAssignment(survivor, frozen);
       var read = frozen.poll().iterator().next();
       frozen.openTransaction(group.output(), read, 7);

@@ -107,7 +107,7 @@ final class FencingTestGroup implements AutoCloseable {
   static FencingTestGroup of(
       String servers, KafkaCluster kafkaCluster, Admin admin, boolean enabled, Duration session)
       throws Exception {
-    var rules = new FencingSettings(enabled, Duration.ofSeconds(10), false);
+    var rules = new FencingSettings(enabled, Duration.ofSeconds(10), false, Set.of());
     var group = new FencingTestGroup(servers, kafkaCluster, admin, rules, session);
     admin
         .createTopics(
@@ -206,7 +206,8 @@ final class FencingTestGroup implements AutoCloseable {
                     List.of(output()),
                     Duration.ofMinutes(10),
                     false,
-                    Set.of()))));
+                    Set.of())),
+            Set.of()));
   }
 
   StageKey key() {

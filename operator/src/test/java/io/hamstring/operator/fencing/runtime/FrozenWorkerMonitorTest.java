@@ -72,7 +72,7 @@ class FrozenWorkerMonitorTest implements FrozenWorkerMonitor.Stages {
   @Override
   public Optional<StageSnapshot> snapshotOf(StageKey key) {
     snapshots.incrementAndGet();
-    var settings = new FencingSettings(true, Duration.ofSeconds(5), true);
+    var settings = new FencingSettings(true, Duration.ofSeconds(5), true, Set.of());
     return Optional.of(
         new StageSnapshot(
             new StageFencingConfig(key, "group", "dns-", Duration.ofDays(1), settings, false),

@@ -18,6 +18,7 @@ import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
+import io.hamstring.operator.status.RecentRollouts;
 import io.hamstring.operator.statuspage.TakeoverHistory;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.SymptomType;
@@ -109,7 +110,8 @@ final class ObservedPipeline {
       for (var type : SymptomType.values()) {
         ofStage.put(type, type.healthy());
       }
-      ofStage.put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(stage, time(secondsAgo)));
+      ofStage.put(
+          SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(stage, List.of(), time(secondsAgo)));
       symptoms.put(stage.stage(), ofStage);
     }
     symptoms.get("in").putAll(found);
@@ -123,11 +125,15 @@ final class ObservedPipeline {
             ReconcileBlocker.NONE,
             workers,
             symptoms,
-            false);
+            false,
+            false,
+            List.of());
     conditions = conditions.afterObservation(observation, TimeScale.REAL_TIME, time(secondsAgo));
     var resource = new HamstringPipeline();
     resource.setMetadata(new ObjectMeta());
     var outcome = new ReconcileOutcome(resource, null, pipeline, null, null, null, null, null);
-    state = new PipelineState(outcome, workers, Map.of(), ScalingPlan.NONE, conditions, null);
+    state =
+        new PipelineState(
+            outcome, workers, Map.of(), ScalingPlan.NONE, conditions, null, RecentRollouts.NONE);
   }
 }

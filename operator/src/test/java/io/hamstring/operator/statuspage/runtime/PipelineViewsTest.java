@@ -11,6 +11,7 @@ import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.status.PipelineState;
+import io.hamstring.operator.status.RecentRollouts;
 import io.hamstring.operator.statuspage.PipelineView;
 import io.hamstring.operator.statuspage.PipelineView.Health;
 import io.hamstring.operator.statuspage.PipelineView.Problem;
@@ -108,7 +109,7 @@ class PipelineViewsTest {
       for (var stage : workers) {
         symptoms
             .get(stage.stage())
-            .put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(stage, now));
+            .put(SymptomType.WORKERS_NOT_READY, WorkersSymptom.of(stage, List.of(), now));
       }
       var observation =
           new PipelineObservation(
@@ -120,10 +121,14 @@ class PipelineViewsTest {
               ReconcileBlocker.NONE,
               workers,
               symptoms,
-              false);
+              false,
+              false,
+              List.of());
       conditions = conditions.afterObservation(observation, TimeScale.REAL_TIME, now);
     }
-    var state = new PipelineState(null, workers, Map.of(), ScalingPlan.NONE, conditions, null);
+    var state =
+        new PipelineState(
+            null, workers, Map.of(), ScalingPlan.NONE, conditions, null, RecentRollouts.NONE);
     var states = Map.of(new PipelineKey("shop", "orders"), state);
     return new PipelineViews(() -> states, new TelemetryStore(), key -> List.of())
         .summaries()

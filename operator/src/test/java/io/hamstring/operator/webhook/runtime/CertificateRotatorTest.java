@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesCrudDispatcher;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.webhook.AdmissionReviewHandler;
 import io.hamstring.operator.webhook.WebhookCertificate;
 import io.hamstring.operator.webhook.WebhookSettings;
@@ -231,7 +232,7 @@ class CertificateRotatorTest {
 
   @Test
   void serverUsesTheNewCertificateWithoutARestart() throws Exception {
-    var reviews = new AdmissionReviewHandler(names -> Stream.empty());
+    var reviews = new AdmissionReviewHandler(names -> Stream.empty(), PipelinePolicy.NONE);
     var clock = Clock.fixed(T0, ZoneOffset.UTC);
     try (var webhook = new ValidatingWebhook(client, SETTINGS, reviews, () -> false, clock)) {
       // After this, its own thread pauses for a minute.
@@ -252,7 +253,7 @@ class CertificateRotatorTest {
 
   @Test
   void serverRejectsASpecThatIsTooDeepForJackson() throws Exception {
-    var reviews = new AdmissionReviewHandler(names -> Stream.empty());
+    var reviews = new AdmissionReviewHandler(names -> Stream.empty(), PipelinePolicy.NONE);
     var clock = Clock.fixed(T0, ZoneOffset.UTC);
     var config = "{\"a\":".repeat(9_000) + "1" + "}".repeat(9_000);
     try (var webhook = new ValidatingWebhook(client, SETTINGS, reviews, () -> false, clock)) {
