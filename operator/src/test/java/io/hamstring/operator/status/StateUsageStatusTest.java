@@ -106,8 +106,8 @@ class StateUsageStatusTest {
     var status =
         statusWithTables(
             false,
-            new Table("merchants", "shop.merchants", 7, 1200, 2, true, null),
-            new Table("rates", "rates", 3, 400, 0, false, null));
+            new Table("merchants", "shop.merchants", 7, 1200, 2, true, null, 0, false),
+            new Table("rates", "rates", 3, 400, 0, false, null, 0, false));
 
     assertThat(status.lookupTables)
         .extracting(table -> table.name + " " + table.rows + " " + table.bytes)
@@ -138,9 +138,9 @@ class StateUsageStatusTest {
     var status =
         statusWithTables(
             false,
-            new Table("merchants", "shop.merchants", 0, 0, 0, true, null),
-            new Table("rates", "rates", 0, 0, 9, true, null),
-            new Table("zones", "zones", 0, 0, 0, false, null));
+            new Table("merchants", "shop.merchants", 0, 0, 0, true, null, 0, false),
+            new Table("rates", "rates", 0, 0, 9, true, null, 0, false),
+            new Table("zones", "zones", 0, 0, 0, false, null, 0, false));
 
     assertThat(status.warnings)
         .satisfiesExactly(
@@ -150,7 +150,8 @@ class StateUsageStatusTest {
 
   @Test
   void theMemoryWarningCoversTheTablesOfAStatelessStage() {
-    var status = statusWithTables(true, new Table("merchants", "m", 7, 85 << 20, 0, true, null));
+    var status =
+        statusWithTables(true, new Table("merchants", "m", 7, 85 << 20, 0, true, null, 0, false));
 
     assertThat(status.warnings)
         .singleElement()

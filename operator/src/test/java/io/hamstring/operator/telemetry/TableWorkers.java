@@ -21,14 +21,16 @@ public final class TableWorkers {
 
   /** A worker whose table is loaded. */
   public static WorkerObservation working(Report report) {
-    return observed(report, false, new Table("merchants", "merchants", 5, 900, 0, true, null));
+    return observed(
+        report, false, new Table("merchants", "merchants", 5, 900, 0, true, null, 0, false));
   }
 
   /** A worker that has waited since the start of the test. With partitions, its table is loaded. */
   public static WorkerObservation waiting(Report report, ProblemCode cause, String detail) {
     boolean isLoaded = !report.report().partitions().isEmpty();
     var wait = new LookupReport.Wait(cause, detail, T0);
-    return observed(report, false, new Table("merchants", "merchants", 5, 900, 0, isLoaded, wait));
+    return observed(
+        report, false, new Table("merchants", "merchants", 5, 900, 0, isLoaded, wait, 0, false));
   }
 
   public static WorkerObservation observed(Report builder, boolean nearlyFull, Table... tables) {

@@ -51,7 +51,7 @@ final class AvroMain implements Callable<Integer> {
           command.commandLine(), "--records must be at least 50000, and --rounds at least 1");
     }
     if (PostgresServer.programs().isEmpty()) {
-      print("run.sh: install Debian's package postgresql");
+      SqlMain.print("run.sh: install Debian's package postgresql");
       return 1;
     }
     var folder = Files.createTempDirectory("hamstring-avro");
@@ -82,20 +82,14 @@ final class AvroMain implements Callable<Integer> {
         rates.put(format, run.rowsPerSecond());
         memory = Math.max(memory, run.mebibytes());
       }
-      print(
+      SqlMain.print(
           "avro %,9.0f rows/s, json %,9.0f rows/s", rates.get(Format.AVRO), rates.get(Format.JSON));
       ratios.add(rates.get(Format.AVRO) / rates.get(Format.JSON));
     }
     var ratio = new Ratio("avro/json", Estimate.of(ratios.build()), "json", GOAL);
-    var estimate = ratio.estimate();
-    print(
-        "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
-        ratio.name(), estimate.median(), estimate.low(), estimate.high(), GOAL, ratio.verdict());
-    print("most memory of a worker: %d of %d MiB", memory, POD_MEBIBYTES);
-    return memory <= POD_MEBIBYTES;
-  }
 
-  private static void print(String format, Object... values) {
-    System.out.printf(Locale.ROOT, format + "%n", values);
+    LookupBenchmark.printResult(ratio);
+    SqlMain.print("most memory of a worker: %d of %d MiB", memory, POD_MEBIBYTES);
+    return memory <= POD_MEBIBYTES;
   }
 }

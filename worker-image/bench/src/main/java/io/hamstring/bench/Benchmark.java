@@ -180,7 +180,7 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
         .toList();
   }
 
-  private static String format(String format, Object... values) {
+  static String format(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
   }
 }

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -103,7 +102,7 @@ record BenchmarkReport(
   List<String> lines() {
     var lines = new ArrayList<String>();
     for (var result : workloads) {
-      var title = result.workload().description() + format(", %,d bytes", result.size());
+      var title = result.workload().description() + Benchmark.format(", %,d bytes", result.size());
       lines.addAll(
           table(
               List.of(
@@ -133,7 +132,7 @@ record BenchmarkReport(
     var rates = runs.values(name, Throughput::recordsPerSecond).summaryStatistics();
     return List.of(
         name,
-        format(
+        Benchmark.format(
             "%,.0f (%,.0f - %,.0f)",
             runs.median(name, Throughput::recordsPerSecond), rates.getMin(), rates.getMax()),
         name.equals(result.ours()) ? "" : number("%.2f ×", result.ratio(name)),
@@ -158,7 +157,9 @@ record BenchmarkReport(
     return List.of(
         "`" + ratio.name() + "`",
         number("%.2f", estimate.median()),
-        estimate.hasInterval() ? format("%.2f - %.2f", estimate.low(), estimate.high()) : "",
+        estimate.hasInterval()
+            ? Benchmark.format("%.2f - %.2f", estimate.low(), estimate.high())
+            : "",
         ratio.reference(),
         ratio.goal().toString(),
         ratio.verdict());
@@ -178,10 +179,6 @@ record BenchmarkReport(
   }
 
   private static String number(String format, double value) {
-    return Double.isNaN(value) ? "" : format(format, value);
-  }
-
-  private static String format(String format, Object... values) {
-    return String.format(Locale.ROOT, format, values);
+    return Double.isNaN(value) ? "" : Benchmark.format(format, value);
   }
 }

@@ -134,12 +134,7 @@ final class DistantTakeover {
   }
 
   private void checkOutput() {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                kafka.committedOffsets(input).values().stream().mapToLong(offset -> offset).sum()
-                    == written);
+    await().atMost(Duration.ofMinutes(1)).until(() -> kafka.committedRecords(input) == written);
     var values = new ArrayList<Integer>();
     kafka.read(output, record -> values.add(Integer.valueOf(new String(record.value(), UTF_8))));
     if (!values.stream().sorted().toList().equals(IntStream.range(0, written).boxed().toList())) {

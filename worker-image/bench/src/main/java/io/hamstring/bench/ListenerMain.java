@@ -53,9 +53,7 @@ final class ListenerMain implements Callable<Integer> {
     }
     var estimate = Estimate.of(ratios.build().skip(WARM_UP_ROUNDS));
     var ratio = new Ratio("sink/listener", estimate, "listener", GOAL);
-    SqlMain.print(
-        "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
-        ratio.name(), estimate.median(), estimate.low(), estimate.high(), GOAL, ratio.verdict());
+    LookupBenchmark.printResult(ratio);
     return true;
   }
 

@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -87,7 +86,7 @@ record LookupBenchmark(
     var runner =
         runner(
             Throughput::recordsPerSecond,
-            (Throughput run) -> format("%,12.0f records/s", run.recordsPerSecond()));
+            (Throughput run) -> Benchmark.format("%,12.0f records/s", run.recordsPerSecond()));
     var entries =
         candidates.stream()
             .map(
@@ -136,7 +135,8 @@ record LookupBenchmark(
     var runner =
         runner(
             run -> 1 / run.seconds(),
-            (Load run) -> format("%8.2f s, %7.1f MiB in the JVM", run.seconds(), mebibytes(run)));
+            (Load run) ->
+                Benchmark.format("%8.2f s, %7.1f MiB in the JVM", run.seconds(), mebibytes(run)));
     var turns =
         new Schedule(
             0,
@@ -176,7 +176,8 @@ record LookupBenchmark(
     var runner =
         runner(
             run -> 1 / run.cores(),
-            (LightLoad run) -> format("%8.1f ms, %.3f cores", run.medianMillis(), run.cores()));
+            (LightLoad run) ->
+                Benchmark.format("%8.1f ms, %.3f cores", run.medianMillis(), run.cores()));
     var entries =
         candidates.stream()
             .map(
@@ -264,9 +265,5 @@ record LookupBenchmark(
         estimate.low(),
         estimate.high(),
         ratio.goal() == null ? "" : "; goal " + ratio.goal() + ": " + ratio.verdict());
-  }
-
-  private static String format(String format, Object... values) {
-    return String.format(Locale.ROOT, format, values);
   }
 }

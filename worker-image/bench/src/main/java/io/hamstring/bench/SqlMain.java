@@ -130,9 +130,7 @@ final class SqlMain implements Callable<Integer> {
     }
     var estimate = Estimate.of(measured.stream().mapToDouble(Round::ratioToEqual));
     var ratio = new Ratio("sql/plain", estimate, "plain", GOAL);
-    print(
-        "%s: %.2f (90 %% interval %.2f to %.2f); goal %s: %s",
-        ratio.name(), estimate.median(), estimate.low(), estimate.high(), GOAL, ratio.verdict());
+    LookupBenchmark.printResult(ratio);
     var toFull = Estimate.of(measured.stream().mapToDouble(Round::ratioToFull));
     print(
         "sql/plain-full: %.2f (90 %% interval %.2f to %.2f)",

@@ -49,10 +49,6 @@ public final class Audit {
   private final AuditScope scope;
   private final Map<String, Long> consumedByTopic = new HashMap<>();
 
-  Audit(Collection<Stage> stages) {
-    this(stages, AuditScope.EVERYTHING);
-  }
-
   Audit(Collection<Stage> stages, AuditScope scope) {
     this.stages = stages.stream().map(stage -> new StageAudit(stage, scope.start())).toList();
     this.scope = scope;

@@ -72,23 +72,6 @@ public final class CommittedReader implements AutoCloseable {
     return topics.stream().filter(existing::containsKey).toList();
   }
 
-  /**
-   * Passes all records of {@code topics} that are committed now to {@code reader}. Ignores topics
-   * that do not exist.
-   *
-   * @return the number of records
-   * @throws IOException if a topic cannot be read to its end
-   */
-  public static long readAll(
-      String bootstrapServers,
-      Collection<String> topics,
-      Consumer<ConsumerRecord<byte[], byte[]>> reader)
-      throws IOException {
-    try (var records = new CommittedReader(bootstrapServers, topics)) {
-      return records.readToEnd(reader);
-    }
-  }
-
   /** Returns the next records; waits up to {@code timeout} for the first one. */
   public Iterable<ConsumerRecord<byte[], byte[]>> poll(Duration timeout) {
     return consumer.assignment().isEmpty() ? List.of() : consumer.poll(timeout);

@@ -33,7 +33,7 @@ class AuditTest {
 
   @BeforeEach
   void createStageWithThreeInputRecords() {
-    audit = new Audit(List.of(FILTER));
+    audit = new Audit(List.of(FILTER), AuditScope.EVERYTHING);
     input("in", 0, 1, 2);
   }
 
@@ -198,7 +198,10 @@ class AuditTest {
 
   @Test
   void countsEachStageOfAChainSeparately() {
-    audit = new Audit(List.of(stage("first", "in", "mid"), stage("second", "mid", "end")));
+    audit =
+        new Audit(
+            List.of(stage("first", "in", "mid"), stage("second", "mid", "end")),
+            AuditScope.EVERYTHING);
     input("in", 0, 1, 2);
     for (int offset = 0; offset < 3; offset++) {
       audit.addRecord(
@@ -213,7 +216,10 @@ class AuditTest {
 
   @Test
   void stagesSharingTopicsMayEachWriteARecordOnce() {
-    audit = new Audit(List.of(stage("one", "in", "alerts"), stage("other", "in", "alerts")));
+    audit =
+        new Audit(
+            List.of(stage("one", "in", "alerts"), stage("other", "in", "alerts")),
+            AuditScope.EVERYTHING);
     input("in", 0);
     output("alerts", "in-0-0/0");
     output("alerts", "in-0-0/0");
@@ -226,7 +232,10 @@ class AuditTest {
 
   @Test
   void outputCountsForTheStageInItsHeader() {
-    audit = new Audit(List.of(stage("one", "in", "alerts"), stage("other", "in", "alerts")));
+    audit =
+        new Audit(
+            List.of(stage("one", "in", "alerts"), stage("other", "in", "alerts")),
+            AuditScope.EVERYTHING);
     input("in", 0);
     outputWithStageHeader("alerts", "in-0-0/0", "other");
     assertThat(audit.results()).extracting(StageResult::lost).containsExactly(1L, 0L);
@@ -241,7 +250,10 @@ class AuditTest {
 
   @Test
   void recordMissingOnOneOfTwoOutputTopicsIsLost() {
-    audit = new Audit(List.of(TestStage.of("filter", StageType.PREFILTER, null, "in", "a", "b")));
+    audit =
+        new Audit(
+            List.of(TestStage.of("filter", StageType.PREFILTER, null, "in", "a", "b")),
+            AuditScope.EVERYTHING);
     input("in", 0, 1, 2);
     output("a", "in-0-0/0");
     output("b", "in-0-0/1");

@@ -184,7 +184,7 @@ class AuditTopicsTest {
 
   private StageResult auditStage() throws Exception {
     awaitMarkers();
-    var audit = new Audit(List.of(stage));
+    var audit = new Audit(List.of(stage), AuditScope.EVERYTHING);
     audit.readTopics(KafkaConnection.plaintext(broker.bootstrapServers()), auditTopic);
     return audit.results().get(0);
   }

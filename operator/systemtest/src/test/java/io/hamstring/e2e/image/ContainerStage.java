@@ -150,8 +150,9 @@ final class ContainerStage implements AutoCloseable {
   /** The ids of the committed alerts in the output topic, in their order. */
   List<String> outputIds() throws IOException {
     var values = new ArrayList<byte[]>();
-    CommittedReader.readAll(
-        brokers, List.of(output().topic()), record -> values.add(record.value()));
+    try (var reader = new CommittedReader(brokers, List.of(output().topic()))) {
+      reader.readToEnd(record -> values.add(record.value()));
+    }
     var ids = new ArrayList<String>();
     for (var value : values) {
       ids.add(JSON.readTree(value).path("alert_id").asText());

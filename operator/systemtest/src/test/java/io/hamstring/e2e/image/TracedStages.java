@@ -102,10 +102,9 @@ final class TracedStages {
   /** The header {@code traceparent} of each committed record. */
   List<String> traceParents(String topic) throws IOException {
     var parents = new ArrayList<String>();
-    CommittedReader.readAll(
-        brokers,
-        List.of(topic),
-        record -> parents.add(CommittedReader.header(record, "traceparent")));
+    try (var reader = new CommittedReader(brokers, List.of(topic))) {
+      reader.readToEnd(record -> parents.add(CommittedReader.header(record, "traceparent")));
+    }
     return parents;
   }
 }

@@ -67,12 +67,8 @@ final class EventStage implements AutoCloseable {
         .pollInSameThread()
         .atMost(TIMEOUT)
         .failFast("the worker exited", () -> !worker.isAlive())
-        .until(() -> committed() == records);
+        .until(() -> kafka.committedRecords(group) == records);
     return (System.nanoTime() - startedAt) / 1e9;
-  }
-
-  private long committed() {
-    return kafka.committedOffsets(group).values().stream().mapToLong(Long::longValue).sum();
   }
 
   /**

@@ -179,10 +179,7 @@ public final class FormatRuns implements AutoCloseable {
         .pollInterval(Duration.ofMillis(50))
         .failFast("the worker has ended", () -> !worker.isAlive())
         .until(
-            () ->
-                new Progress(
-                    broker.committedOffsets(group).values().stream().mapToLong(n -> n).sum(),
-                    System.nanoTime()),
+            () -> new Progress(broker.committedRecords(group), System.nanoTime()),
             progress -> progress.committed >= count);
   }
 

@@ -175,14 +175,10 @@ public record SqlRuns(
       await()
           .atMost(TIMEOUT)
           .failFast("the worker has ended", () -> !worker.isAlive())
-          .until(() -> committed(group) == records);
+          .until(() -> broker.committedRecords(group) == records);
       checkAndEmptyTable();
       return worker.peakResidentKibibytes() >> 10;
     }
-  }
-
-  private long committed(String group) {
-    return broker.committedOffsets(group).values().stream().mapToLong(Long::longValue).sum();
   }
 
   void checkAndEmptyTable() {

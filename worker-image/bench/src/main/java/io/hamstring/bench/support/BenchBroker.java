@@ -234,4 +234,9 @@ public final class BenchBroker implements AutoCloseable {
       admin.close(Duration.ZERO);
     }
   }
+
+  /** The sum of the group's committed offsets. */
+  public long committedRecords(String group) {
+    return committedOffsets(group).values().stream().mapToLong(Long::longValue).sum();
+  }
 }

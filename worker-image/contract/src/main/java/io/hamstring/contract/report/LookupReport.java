@@ -37,20 +37,7 @@ public record LookupReport(List<Table> tables, long limit, boolean nearlyFull) {
       boolean loaded,
       Wait waiting,
       long keysInSeveralPartitions,
-      boolean delaysStage) {
-
-    /** A table without warnings. */
-    public Table(
-        String name,
-        String topic,
-        long rows,
-        long bytes,
-        long keylessRecords,
-        boolean loaded,
-        Wait waiting) {
-      this(name, topic, rows, bytes, keylessRecords, loaded, waiting, 0, false);
-    }
-  }
+      boolean delaysStage) {}
 
   /**
    * Why the worker is waiting for a table.

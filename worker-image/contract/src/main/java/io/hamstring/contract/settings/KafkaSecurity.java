@@ -1,16 +1,13 @@
 package io.hamstring.contract.settings;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * How a client connects to the brokers and authenticates. It contains only the names of files with
@@ -157,18 +154,6 @@ public record KafkaSecurity(
       trustedCertificateFiles = List.copyOf(trustedCertificateFiles);
       extensions = Collections.unmodifiableMap(new TreeMap<>(extensions));
     }
-  }
-
-  /** All files in a fixed order. */
-  public List<String> files() {
-    var files = new ArrayList<>(trustedCertificateFiles);
-    Stream.of(credentials.passwordFile, credentials.certificateFile, credentials.keyFile)
-        .filter(Objects::nonNull)
-        .forEach(files::add);
-    if (credentials.tokens != null) {
-      files.addAll(credentials.tokens.trustedCertificateFiles);
-    }
-    return files;
   }
 
   /** The settings for a Kafka client. They contain secrets and must not be logged. */

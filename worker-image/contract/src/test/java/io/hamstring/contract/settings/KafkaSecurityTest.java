@@ -45,7 +45,6 @@ class KafkaSecurityTest {
         new KafkaSecurity(
             Transport.TLS, List.of("ca"), ClientCredentials.certificate("crt", "key"));
 
-    assertThat(security.files()).containsExactly("ca", "crt", "key");
     assertThat(security.clientSettings(FILES::get))
         .containsEntry("security.protocol", "SSL")
         .containsEntry("ssl.keystore.type", "PEM")

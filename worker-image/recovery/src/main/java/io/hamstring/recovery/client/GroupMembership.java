@@ -14,11 +14,6 @@ import java.util.Objects;
 public record GroupMembership(
     String group, int generation, String memberId, String instanceId, Object clientMetadata) {
 
-  /** For clients that need no object of their own. */
-  public GroupMembership(String group, int generation, String memberId, String instanceId) {
-    this(group, generation, memberId, instanceId, null);
-  }
-
   /** Whether offsets can be committed with this membership. */
   public boolean isKnown() {
     return !memberId.isEmpty() && generation >= 0;

@@ -18,11 +18,6 @@ public record TableSource(
     LookupTableSettings settings,
     TableClient client) {
 
-  /** A required table whose store belongs to a single loop. */
-  public TableSource(LookupTableStore store, String topic, TableClient client) {
-    this(store, new AtomicBoolean(), new LookupTableSettings(store.name(), topic), client);
-  }
-
   public String topic() {
     return settings.topic();
   }

@@ -39,7 +39,8 @@ class LingerTest {
   private final List<String> calls = new ArrayList<>();
   private final ArrayDeque<Runnable> whileWaiting = new ArrayDeque<>();
   private final Transaction transaction =
-      new Transaction(GroupCommit.DEFAULT, true, new GroupMembership("g", 1, "member", null), 0);
+      new Transaction(
+          GroupCommit.DEFAULT, true, new GroupMembership("g", 1, "member", null, null), 0);
 
   @Test
   void batchesJoinUntilTheDeadlineAndThatOfARunningBatch() {

@@ -30,7 +30,8 @@ class TransactionBuilderTest {
 
   private static final Partition FIRST = new Partition("in", 0);
   private static final Partition SECOND = new Partition("in", 1);
-  private static final GroupMembership MEMBER = new GroupMembership("group", 1, "member", null);
+  private static final GroupMembership MEMBER =
+      new GroupMembership("group", 1, "member", null, null);
 
   private AssignedPartitions assignedPartitions = TestPartitions.create(100, false);
   private TransactionBuilder transactionBuilder = builder(GroupCommit.DEFAULT, true);
@@ -478,7 +479,7 @@ class TransactionBuilderTest {
   @Test
   void aNewGenerationIsUsedForTheCommit() {
     var open = openTransaction(FIRST, 10);
-    var later = new GroupMembership("group", 2, "member", null);
+    var later = new GroupMembership("group", 2, "member", null, null);
 
     transactionBuilder.nextTransaction(later, 0);
 
@@ -489,7 +490,7 @@ class TransactionBuilderTest {
   void aNewGenerationCanRetryARefusedCommit() {
     var open = openTransaction(FIRST, 10);
     open.membership();
-    var later = new GroupMembership("group", 2, "member", null);
+    var later = new GroupMembership("group", 2, "member", null, null);
     transactionBuilder.nextTransaction(later, 0);
 
     transactionBuilder.transactionFailed(0);
@@ -506,7 +507,7 @@ class TransactionBuilderTest {
     assign(FIRST);
     transactionBuilder.dropStaleBatches();
 
-    transactionBuilder.nextTransaction(new GroupMembership("group", 2, "member", null), 0);
+    transactionBuilder.nextTransaction(new GroupMembership("group", 2, "member", null, null), 0);
     addProcessedBatch(SECOND, 1);
 
     assertThat(open.membership()).isEqualTo(MEMBER);

@@ -109,7 +109,7 @@ class TransactionalWriterTest {
   private static Transaction transaction() {
     var transaction =
         new Transaction(
-            GroupCommit.DEFAULT, true, new GroupMembership("group", 1, "member", null), 0);
+            GroupCommit.DEFAULT, true, new GroupMembership("group", 1, "member", null, null), 0);
     add(transaction, 0);
     return transaction;
   }

@@ -6,7 +6,6 @@ import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.recovery.client.TableUnavailableException;
-import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedTable;
 import io.hamstring.stage.InputRecord;
@@ -51,7 +50,8 @@ class FeedersTest {
   void start() {
     topic.write(0, "other", "row");
     scenario = Scenario.of(StageProcessor.of(this::enrich), new String[0]);
-    scenario.tables = List.of(new TableSource(store, SimulatedTable.TOPIC, topic.newClient()));
+    scenario.tables =
+        List.of(SimulatedTable.source(store, SimulatedTable.TOPIC, topic.newClient()));
     worker = scenario.start("pod");
     worker.processingLoop.waitFor(feeders::list, feeders);
   }

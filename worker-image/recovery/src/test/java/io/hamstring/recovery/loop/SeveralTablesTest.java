@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.recovery.client.TableUnavailableException;
-import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.recovery.simulation.SimulatedTable;
 import io.hamstring.recovery.simulation.SimulatedTableClient;
 import io.hamstring.stage.InputRecord;
@@ -40,7 +39,7 @@ class SeveralTablesTest {
   private void start() {
     scenario = Scenario.of(StageProcessor.of(this::enrich), new String[0]);
     scenario.tables =
-        stores.stream().map(store -> new TableSource(store, store.name(), client)).toList();
+        stores.stream().map(store -> SimulatedTable.source(store, store.name(), client)).toList();
     worker = scenario.start("pod");
     writeRowsAndRecord("1");
   }

@@ -121,7 +121,7 @@ final class TableWrites {
     var store = new LookupTableStore("table");
     var table = LookupTables.of(List.of(store)).get("table");
     program.beforeCall = record -> check(table, record);
-    return new TableSource(store, SimulatedTable.TOPIC, topic.newClient());
+    return SimulatedTable.source(store, SimulatedTable.TOPIC, topic.newClient());
   }
 
   private void check(LookupTable table, InputRecord record) {

@@ -229,8 +229,8 @@ final class SimulatedConsumer implements ConsumerClient {
   @Override
   public GroupMembership membership() {
     return member == null
-        ? new GroupMembership("group", -1, "", client.incarnation().instanceId())
-        : new GroupMembership("group", member.epoch, member.id, member.instanceId);
+        ? new GroupMembership("group", -1, "", client.incarnation().instanceId(), null)
+        : new GroupMembership("group", member.epoch, member.id, member.instanceId, null);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.hamstring.recovery.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hamstring.contract.settings.LookupTableSettings;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.TableClient;
 import io.hamstring.recovery.client.TableClient.Cleanup;
@@ -14,7 +15,9 @@ import io.hamstring.recovery.client.TableClient.Row;
 import io.hamstring.recovery.client.TableClient.Rows;
 import io.hamstring.recovery.client.TableClient.Topic;
 import io.hamstring.recovery.client.TableUnavailableException;
+import io.hamstring.recovery.lookup.TableSource;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 
@@ -234,5 +238,11 @@ public final class SimulatedTable {
         records.stream().filter(record -> record != null).toList(),
         positions,
         logs.size() > cursor.partitions().size());
+  }
+
+  /** A required table whose store belongs to a single loop. */
+  public static TableSource source(LookupTableStore store, String topic, TableClient client) {
+    return new TableSource(
+        store, new AtomicBoolean(), new LookupTableSettings(store.name(), topic), client);
   }
 }
