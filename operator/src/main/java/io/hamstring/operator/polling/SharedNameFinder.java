@@ -14,25 +14,12 @@ import java.util.stream.Stream;
 /**
  * Finds running pipelines that share a consumer group or an intermediate topic because they refer
  * to the same Kafka cluster by different addresses. Used by all polling threads.
+ *
+ * @param running looks up a pipeline's poll configuration; returns null if the pipeline is not
+ *     polled
  */
-final class SharedNameFinder {
-
-  private final TelemetryStore store;
-  private final NameIndex index;
-  private final Function<PipelineKey, PipelinePollConfig> running;
-
-  /**
-   * Creates a finder.
-   *
-   * @param running looks up a pipeline's poll configuration; returns null if the pipeline is not
-   *     polled
-   */
-  SharedNameFinder(
-      TelemetryStore store, NameIndex index, Function<PipelineKey, PipelinePollConfig> running) {
-    this.store = store;
-    this.index = index;
-    this.running = running;
-  }
+record SharedNameFinder(
+    TelemetryStore store, NameIndex index, Function<PipelineKey, PipelinePollConfig> running) {
 
   void add(PipelinePollConfig pipeline) {
     pipeline.stages().forEach(stage -> index.add(pipeline.key(), stage.exclusiveNames()));

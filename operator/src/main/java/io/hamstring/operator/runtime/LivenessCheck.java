@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
  * or a blocked thread that all pipelines depend on. A Kafka or API server outage is not such a
  * fault.
  */
-public final class LivenessCheck {
+public record LivenessCheck(
+    Supplier<Stream<InformerHealthIndicator>> informers, Supplier<Duration> longestRunningTask) {
 
   private static final Logger LOG = LoggerFactory.getLogger(LivenessCheck.class);
 
@@ -21,15 +22,6 @@ public final class LivenessCheck {
    * blocking remote calls, so their tasks normally take milliseconds.
    */
   private static final Duration MAX_TASK_TIME = Duration.ofMinutes(1);
-
-  private final Supplier<Stream<InformerHealthIndicator>> informers;
-  private final Supplier<Duration> longestRunningTask;
-
-  public LivenessCheck(
-      Supplier<Stream<InformerHealthIndicator>> informers, Supplier<Duration> longestRunningTask) {
-    this.informers = informers;
-    this.longestRunningTask = longestRunningTask;
-  }
 
   /**
    * Whether the started operator can do its work; if not, the log says why. An informer that lacks

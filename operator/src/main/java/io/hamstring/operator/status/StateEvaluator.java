@@ -39,15 +39,7 @@ import java.util.TreeMap;
  * Computes the next state of a pipeline from a reconciliation or from new observations. It stores
  * no state.
  */
-public final class StateEvaluator {
-
-  private final TelemetryStore telemetryStore;
-  private final TelemetryConfig telemetryConfig;
-
-  public StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig telemetryConfig) {
-    this.telemetryStore = telemetryStore;
-    this.telemetryConfig = telemetryConfig;
-  }
+public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig telemetryConfig) {
 
   /**
    * Restores each stage's recent observations from the status. Call this before the first

@@ -23,20 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Turns a stored spec into a pipeline with its Secrets and its standby workers. */
-public final class PipelineResolver {
+public record PipelineResolver(
+    PipelinePolicy policy, SecretWatcher secrets, RoleTokenKeyStore roleTokens) {
 
   private static final Logger LOG = LoggerFactory.getLogger(PipelineResolver.class);
-
-  private final PipelinePolicy policy;
-  private final SecretWatcher secrets;
-  private final RoleTokenKeyStore roleTokens;
-
-  public PipelineResolver(
-      PipelinePolicy policy, SecretWatcher secrets, RoleTokenKeyStore roleTokens) {
-    this.policy = policy;
-    this.secrets = secrets;
-    this.roleTokens = roleTokens;
-  }
 
   /**
    * Validates the spec without consulting the cluster. An unexpected exception is reported as a

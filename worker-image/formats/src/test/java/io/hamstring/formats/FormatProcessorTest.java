@@ -78,7 +78,7 @@ class FormatProcessorTest {
   }
 
   private void start(StageProcessor<?> stage, OutputSchemas... outputs) {
-    start(stage, new FormatSettings(registry.settings(), true, true, List.of(outputs)));
+    start(stage, new FormatSettings(registry.settings(), true, true, List.of(outputs), List.of()));
   }
 
   private void start(StageProcessor<?> stage, FormatSettings settings) {

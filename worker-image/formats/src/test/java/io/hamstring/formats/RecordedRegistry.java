@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
+import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.FormatSettings.Mapping;
 import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.support.Json;
@@ -93,7 +94,7 @@ public final class RecordedRegistry implements AutoCloseable {
   }
 
   public Registry settings() {
-    return new Registry(url(), null, null, null, List.of());
+    return new Registry(url(), null, null, null, List.of(), FormatSettings.Mapping.V1);
   }
 
   public Registry settings(Mapping mapping) {

@@ -93,7 +93,8 @@ final class RegistryStage implements AutoCloseable {
   /** Starts a stage whose output has the schemas with these IDs; 0 stands for none. */
   void start(Mapping mapping, int keyId, int valueId, RecordProcessor stage) {
     var output = new OutputSchemas("out", version(keyId), version(valueId));
-    var settings = new FormatSettings(registry.settings(mapping), true, true, List.of(output));
+    var settings =
+        new FormatSettings(registry.settings(mapping), true, true, List.of(output), List.of());
     var cache =
         caches.computeIfAbsent(
             mapping,

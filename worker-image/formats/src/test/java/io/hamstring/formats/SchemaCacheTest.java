@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.hamstring.contract.settings.FormatSettings;
 import io.hamstring.contract.settings.FormatSettings.Registry;
 import io.hamstring.formats.registry.RegistryClient;
 import io.hamstring.formats.registry.RegistryException;
@@ -89,7 +90,9 @@ class SchemaCacheTest {
           }
           return "secret";
         };
-    var settings = new Registry(registry.url(), null, "user", "password", List.of());
+    var settings =
+        new Registry(
+            registry.url(), null, "user", "password", List.of(), FormatSettings.Mapping.V1);
     cache.close();
     cache = new SchemaCache(new RegistryClient(settings, password), SchemaCache.DEFAULT_PATIENCE);
 
@@ -140,7 +143,10 @@ class SchemaCacheTest {
   @ValueSource(strings = {"s:e cret", "€ü \"a\" 'b' \\\nc"})
   void aCorrectedPasswordEndsTheOutage(String password) {
     secrets.putAll(Map.of("user", "äpp\n", "password", "wrong" + password));
-    use(new Registry(registry.url() + "/", null, "user", "password", List.of()), PATIENT);
+    use(
+        new Registry(
+            registry.url() + "/", null, "user", "password", List.of(), FormatSettings.Mapping.V1),
+        PATIENT);
     var login = "Basic " + Base64.getEncoder().encodeToString(("äpp:" + password).getBytes(UTF_8));
     registry.handleWith(
         exchange -> {
@@ -193,7 +199,9 @@ class SchemaCacheTest {
       use(secured.settings(), PATIENT);
       assertThat(failureOf(1)).hasMessageContaining("spec.schemaRegistry.trustedCertificates");
 
-      use(new Registry(secured.url(), null, null, null, List.of("ca")), PATIENT);
+      use(
+          new Registry(secured.url(), null, null, null, List.of("ca"), FormatSettings.Mapping.V1),
+          PATIENT);
       assertThat(cache.byId(1).type()).isEqualTo("AVRO");
     }
   }

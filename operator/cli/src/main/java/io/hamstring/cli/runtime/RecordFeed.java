@@ -50,12 +50,6 @@ public final class RecordFeed implements AutoCloseable {
     }
   }
 
-  /** Starts to send {@code records}, which may be infinite, and closes the stream at the end. */
-  public RecordFeed(
-      String bootstrapServers, Stream<ProducerRecord<byte[], byte[]>> records, FeedRate feedRate) {
-    this(bootstrapServers, records, feedRate, "none");
-  }
-
   /** Starts a feed whose producer has this {@code compression.type}. */
   public RecordFeed(
       String bootstrapServers,

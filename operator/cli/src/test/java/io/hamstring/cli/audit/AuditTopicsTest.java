@@ -176,7 +176,7 @@ class AuditTopicsTest {
             .lines(true)
             .limit(records)
             .map(line -> new ProducerRecord<byte[], byte[]>(in, line));
-    try (var feed = new RecordFeed(broker.bootstrapServers(), lines, FeedRate.UNBOUNDED)) {
+    try (var feed = new RecordFeed(broker.bootstrapServers(), lines, FeedRate.UNBOUNDED, "none")) {
       Awaitility.await().atMost(Duration.ofSeconds(30)).until(feed::isDone);
       assertThat(feed.acknowledged()).isEqualTo(records);
     }

@@ -214,7 +214,7 @@ class LookupTableRunTest {
                         "payments",
                         ("card-" + id % CARDS).getBytes(UTF_8),
                         payment(id).getBytes(UTF_8)));
-    try (var feed = new RecordFeed(servers, records, RecordFeed.FeedRate.UNBOUNDED)) {
+    try (var feed = new RecordFeed(servers, records, RecordFeed.FeedRate.UNBOUNDED, "none")) {
       feed.awaitEnd();
       assertThat(feed.acknowledged()).isEqualTo(payments);
     }

@@ -8,6 +8,7 @@ import io.hamstring.cli.audit.AuditReport.DetectionQuality;
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.dns.collector.CollectorProcessor;
 import io.hamstring.dns.detector.DetectorOutputWriter;
+import io.hamstring.dns.detector.DetectorSettings;
 import io.hamstring.dns.detector.DgaDetectorProcessor;
 import io.hamstring.dns.detector.NameModel;
 import io.hamstring.dns.detector.TunnelDetectorProcessor;
@@ -80,21 +81,22 @@ class DetectionTest {
     var clients = run(inspector(), collected, 50);
     var outputs =
         new DetectorOutputWriter(
-            "detector", new OutputLimits(900_000, 10_000), List.of("out"), List.of());
+            "detector", new OutputLimits(900_000, 10_000), List.of("out"), List.of(), List.of());
     var alerts =
         new ArrayList<>(
             run(
                 new DgaDetectorProcessor(
-                    MODEL, MODEL, 0.5, StateLimit.ofBytes(StateLimit.DEFAULT_BYTES), outputs),
+                    MODEL,
+                    MODEL,
+                    DetectorSettings.defaults(StateLimit.ofBytes(StateLimit.DEFAULT_BYTES)),
+                    outputs),
                 clients,
                 10));
     alerts.addAll(
         run(
             new TunnelDetectorProcessor(
                 new TunnelScorer.EncodedCharacters(MODEL),
-                0.5,
-                TunnelDetectorProcessor.lookupDomains(),
-                new StateLimit(2_000, StateLimit.DEFAULT_BYTES),
+                DetectorSettings.defaults(new StateLimit(2_000, StateLimit.DEFAULT_BYTES)),
                 outputs),
             clients,
             10));

@@ -201,7 +201,8 @@ final class DrillRun {
             new RecordFeed(
                 cluster.bootstrapServers(),
                 records,
-                FeedRate.steady((double) options.rate * workers() / WORKERS))) {
+                FeedRate.steady((double) options.rate * workers() / WORKERS),
+                "none")) {
       outputs = reader;
       feed = started;
       await("an even share of partitions for each worker", this::isSteady);

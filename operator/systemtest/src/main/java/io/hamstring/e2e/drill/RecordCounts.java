@@ -1,6 +1,5 @@
 package io.hamstring.e2e.drill;
 
-import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -31,32 +30,6 @@ public record RecordCounts(
     int firstRepeated,
     int lastRepeated,
     int thrice) {
-
-  /** Reads the result of {@link #toString}. */
-  public static RecordCounts parse(String text) {
-    var values =
-        Arrays.stream(text.split(" "))
-            .mapToInt(figure -> Integer.parseInt(figure.substring(figure.indexOf('=') + 1)))
-            .iterator();
-    return new RecordCounts(
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt(),
-        values.nextInt());
-  }
-
-  /** Whether all records up to this ID have a result. */
-  public boolean hasResultsUpTo(int id) {
-    return sent > id && (firstWaiting > id || waiting == 0);
-  }
 
   @Override
   public String toString() {

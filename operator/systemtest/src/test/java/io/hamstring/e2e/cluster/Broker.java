@@ -104,7 +104,7 @@ final class Broker {
   private void read(String line) {
     if (line.matches("\\S+ sent=.* thrice=[0-9]+")) {
       var nameAndCounts = line.split(" ", 2);
-      historyOf(nameAndCounts[0]).add(RecordCounts.parse(nameAndCounts[1]));
+      historyOf(nameAndCounts[0]).add(RecordChecks.parse(nameAndCounts[1]));
     }
   }
 

@@ -3,6 +3,7 @@ package io.hamstring.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.e2e.drill.RecordCounts;
+import java.util.Arrays;
 import java.util.List;
 
 /** The assertions about lost and repeated records that all cases share. */
@@ -11,7 +12,10 @@ final class RecordChecks {
   private RecordChecks() {}
 
   static void assertResultsUpTo(int id, RecordCounts counts) {
-    assertThat(counts).matches(all -> all.hasResultsUpTo(id), "has all results up to record " + id);
+    assertThat(counts)
+        .matches(
+            all -> all.sent() > id && (all.firstWaiting() > id || all.waiting() == 0),
+            "has all results up to record " + id);
   }
 
   /** No record so far is repeated or a dead letter. */
@@ -43,5 +47,26 @@ final class RecordChecks {
     int longest = history.stream().mapToInt(RecordCounts::waitSeconds).max().orElseThrow();
     assertThat(longest).as("the longest wait of a record").isLessThanOrEqualTo(seconds);
     return longest;
+  }
+
+  /** Reads the result of {@link RecordCounts#toString}. */
+  static RecordCounts parse(String text) {
+    var values =
+        Arrays.stream(text.split(" "))
+            .mapToInt(figure -> Integer.parseInt(figure.substring(figure.indexOf('=') + 1)))
+            .iterator();
+    return new RecordCounts(
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt(),
+        values.nextInt());
   }
 }

@@ -21,7 +21,7 @@ class RecordChecksTest {
     outputs.forEach(tally::addOutput);
     deadLetters.forEach(tally::addDeadLetter);
     var counts = tally.counts(NOW);
-    assertThat(RecordCounts.parse(counts.toString())).isEqualTo(counts);
+    assertThat(RecordChecks.parse(counts.toString())).isEqualTo(counts);
     return counts;
   }
 

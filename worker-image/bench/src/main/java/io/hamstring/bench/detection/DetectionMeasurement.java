@@ -8,6 +8,7 @@ import io.hamstring.bench.support.StageSettings;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.dns.detector.DetectorOutputWriter;
+import io.hamstring.dns.detector.DetectorSettings;
 import io.hamstring.dns.detector.DgaDetectorProcessor;
 import io.hamstring.dns.detector.DnsQuery;
 import io.hamstring.dns.detector.Finding;
@@ -82,12 +83,15 @@ final class DetectionMeasurement {
   List<Finding> findings(List<TimedLine> lines) throws Exception {
     var outputs =
         new DetectorOutputWriter(
-            "detector", new OutputLimits(900_000, 10_000), List.of("out"), List.of());
+            "detector", new OutputLimits(900_000, 10_000), List.of("out"), List.of(), List.of());
     var detectors =
         List.<Step<?>>of(
             new Step<>(
                 new DgaDetectorProcessor(
-                    model, model, 0.5, StateLimit.ofBytes(StateLimit.DEFAULT_BYTES), outputs)),
+                    model,
+                    model,
+                    DetectorSettings.defaults(StateLimit.ofBytes(StateLimit.DEFAULT_BYTES)),
+                    outputs)),
             new Step<>(
                 StageSettings.processor(
                     StageType.DETECTOR,

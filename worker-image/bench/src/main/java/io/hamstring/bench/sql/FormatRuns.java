@@ -134,7 +134,7 @@ public final class FormatRuns implements AutoCloseable {
 
   private FormatSettings.Registry access() {
     var url = "http://127.0.0.1:" + registry.getAddress().getPort();
-    return new FormatSettings.Registry(url, null, null, null, List.of());
+    return new FormatSettings.Registry(url, null, null, null, List.of(), FormatSettings.Mapping.V1);
   }
 
   /**
@@ -156,7 +156,7 @@ public final class FormatRuns implements AutoCloseable {
         StageSettings.stage(StageType.SQL, group, format.name(), config, List.of())
             .withFormats(
                 format == Format.AVRO
-                    ? new FormatSettings(access(), false, true, List.of())
+                    ? new FormatSettings(access(), false, true, List.of(), List.of())
                     : FormatSettings.NONE);
     try (var worker =
         WorkerProcess.start(

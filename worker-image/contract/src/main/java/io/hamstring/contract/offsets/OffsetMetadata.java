@@ -26,25 +26,8 @@ public record OffsetMetadata(
     Deliveries deliveries,
     SeriesMark series) {
 
-  public static final OffsetMetadata NONE = new OffsetMetadata("", "", 0, CrashMark.NONE, 0);
-
-  /** Creates the metadata of a group that has had no request. */
-  public OffsetMetadata(
-      String clusterId,
-      String topicId,
-      int initialPartitionCount,
-      CrashMark crashMark,
-      long lookBackFrom) {
-    this(
-        clusterId,
-        topicId,
-        initialPartitionCount,
-        crashMark,
-        lookBackFrom,
-        "",
-        Deliveries.NONE,
-        SeriesMark.NONE);
-  }
+  public static final OffsetMetadata NONE =
+      new OffsetMetadata("", "", 0, CrashMark.NONE, 0, "", Deliveries.NONE, SeriesMark.NONE);
 
   public static OffsetMetadata parse(String metadata) {
     var fields = MetadataFields.parse(metadata);

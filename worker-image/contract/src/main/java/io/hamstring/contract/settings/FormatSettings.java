@@ -22,17 +22,12 @@ public record FormatSettings(
     List<String> tableTopics) {
 
   /** The stage reads and writes bytes as they are. */
-  public static final FormatSettings NONE = new FormatSettings(null, false, false, List.of());
+  public static final FormatSettings NONE =
+      new FormatSettings(null, false, false, List.of(), List.of());
 
   public FormatSettings {
     outputs = List.copyOf(outputs);
     tableTopics = List.copyOf(tableTopics);
-  }
-
-  /** The settings of a stage that feeds no lookup table. */
-  public FormatSettings(
-      Registry registry, boolean readsKeys, boolean readsValues, List<OutputSchemas> outputs) {
-    this(registry, readsKeys, readsValues, outputs, List.of());
   }
 
   /**
@@ -50,16 +45,6 @@ public record FormatSettings(
 
     public Registry {
       certificateFiles = List.copyOf(certificateFiles);
-    }
-
-    /** A registry with the default mapping. */
-    public Registry(
-        String url,
-        String username,
-        String usernameFile,
-        String passwordFile,
-        List<String> certificateFiles) {
-      this(url, username, usernameFile, passwordFile, certificateFiles, Mapping.V1);
     }
   }
 

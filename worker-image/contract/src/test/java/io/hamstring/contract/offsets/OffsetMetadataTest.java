@@ -16,7 +16,10 @@ class OffsetMetadataTest {
             "id_-1",
             6,
             new CrashMark("hamstring_ns_pod-0_3", 3, 1, true, 7),
-            12_345_678_901L);
+            12_345_678_901L,
+            "",
+            Deliveries.NONE,
+            SeriesMark.NONE);
 
     assertThat(offsetMetadata.encoded())
         .isEqualTo(

@@ -10,7 +10,16 @@ class ReplayMetadataTest {
   private static final String BEFORE =
       new StateMark(7, 0xab)
           .appendTo(
-              new OffsetMetadata("c", "t", 3, new CrashMark("w", 3, 2, true, 8), 2).encoded());
+              new OffsetMetadata(
+                      "c",
+                      "t",
+                      3,
+                      new CrashMark("w", 3, 2, true, 8),
+                      2,
+                      "",
+                      Deliveries.NONE,
+                      SeriesMark.NONE)
+                  .encoded());
 
   @Test
   void skipKeepsTheStateAndForgetsTheCrashes() {

@@ -43,12 +43,6 @@ public record DetectorOutputWriter(
    */
   public record Detection(Finding finding, List<JsonNode> items) {}
 
-  /** A writer that does not report the end of a behavior. */
-  public DetectorOutputWriter(
-      String detector, OutputLimits limits, List<String> alertTopics, List<String> detectorTopics) {
-    this(detector, limits, alertTopics, detectorTopics, List.of());
-  }
-
   /** Remembers the detections, and returns the findings that have ended at this log time. */
   List<Finding> ended(
       BoundedStore store, List<Detection> detections, long now, Duration allowedLateness) {

@@ -3,7 +3,8 @@ package io.hamstring.dns.detector;
 import io.hamstring.contract.settings.ConfigSection;
 import io.hamstring.dns.state.StateLimit;
 import java.time.Duration;
-import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
 
 /**
  * The settings that both detectors have.
@@ -35,10 +36,9 @@ public record DetectorSettings(
         limit);
   }
 
-  /** Settings with the default allowed lateness and no ignored domains. */
-  static DetectorSettings of(double threshold, DomainSet lookupDomains, StateLimit limit) {
-    return new DetectorSettings(
-        threshold, DEFAULT_LATENESS, DomainSet.of(List.of()), lookupDomains, limit);
+  /** The settings of a detector without config. */
+  public static DetectorSettings defaults(StateLimit limit) {
+    return of(ConfigSection.at("config", Map.of(), new ArrayList<String>()), limit);
   }
 
   boolean ignores(String name) {

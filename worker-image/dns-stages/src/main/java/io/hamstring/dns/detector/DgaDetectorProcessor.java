@@ -8,7 +8,6 @@ import io.hamstring.dns.format.LogLineBatch;
 import io.hamstring.dns.format.LogLineBatch.MalformedBatchException;
 import io.hamstring.dns.format.UnknownValue;
 import io.hamstring.dns.state.BoundedStore;
-import io.hamstring.dns.state.StateLimit;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
@@ -50,20 +49,6 @@ public final class DgaDetectorProcessor implements LogLineBatch.StatefulProcesso
     this.sites = sites;
     this.settings = settings;
     this.outputs = outputs;
-  }
-
-  /** A detector with the default lateness and the built-in look-up domains. */
-  public DgaDetectorProcessor(
-      NameScorer scorer,
-      NameModel sites,
-      double threshold,
-      StateLimit limit,
-      DetectorOutputWriter outputs) {
-    this(
-        scorer,
-        sites,
-        DetectorSettings.of(threshold, DomainSet.of(DomainSet.lookupDomains()), limit),
-        outputs);
   }
 
   @Override

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The detector stage for DNS tunnels, which is HAMSTRING's Domainator. It judges how much data a
@@ -32,21 +31,6 @@ public record TunnelDetectorProcessor(
 
   /** Below this share of the threshold, a value is stored without its log lines. */
   private static final double SHARE_FOR_LINES = 0.2;
-
-  /** A detector with the default lateness. */
-  public TunnelDetectorProcessor(
-      TunnelScorer scorer,
-      double threshold,
-      Set<String> lookupDomains,
-      StateLimit limit,
-      DetectorOutputWriter outputs) {
-    this(scorer, DetectorSettings.of(threshold, DomainSet.of(lookupDomains), limit), outputs);
-  }
-
-  /** The built-in list of domains under which harmless software asks for encoded names. */
-  public static Set<String> lookupDomains() {
-    return Set.copyOf(DomainSet.lookupDomains());
-  }
 
   /** The limit in bytes, and with {@code maxWindows} for that many windows and as many domains. */
   public static StateLimit limit(ConfigSection config) {

@@ -177,10 +177,11 @@ class DgaDetectorProcessorTest {
 
   @Test
   void invalidBatchesAreRejectedWithoutAffectingOthers() throws Exception {
-    var outputs = new DetectorOutputWriter("d", LIMITS, List.of("a"), List.of());
+    var outputs = new DetectorOutputWriter("d", LIMITS, List.of("a"), List.of(), List.of());
 
     var result =
-        new DgaDetectorProcessor(new FixedScorer(), NameModel.load(), 0.5, LIMIT, outputs)
+        new DgaDetectorProcessor(
+                new FixedScorer(), NameModel.load(), DetectorSettings.defaults(LIMIT), outputs)
             .process(batch("{}", TestBatchJson.objects("b", bad(1), bad(2))), NONE);
 
     assertThat(result.rejectedRecords())
@@ -205,8 +206,10 @@ class DgaDetectorProcessorTest {
   private static Result<StateSnapshot> detected(
       List<String> alerters, List<String> detectors, StateSnapshot before, String... lines)
       throws Exception {
-    var outputs = new DetectorOutputWriter("RF-dga_detector", LIMITS, alerters, detectors);
-    return new DgaDetectorProcessor(new FixedScorer(), NameModel.load(), 0.5, LIMIT, outputs)
+    var outputs =
+        new DetectorOutputWriter("RF-dga_detector", LIMITS, alerters, detectors, List.of());
+    return new DgaDetectorProcessor(
+            new FixedScorer(), NameModel.load(), DetectorSettings.defaults(LIMIT), outputs)
         .process(batch(TestBatchJson.objects("b", lines)), before);
   }
 

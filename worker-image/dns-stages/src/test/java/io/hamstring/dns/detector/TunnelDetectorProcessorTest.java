@@ -216,9 +216,20 @@ class TunnelDetectorProcessorTest {
   private static TunnelDetectorProcessor processor(TunnelScorer scorer) {
     var outputs =
         new DetectorOutputWriter(
-            "domainator", new OutputLimits(900_000, 10_000), List.of("alerts"), List.of("next"));
+            "domainator",
+            new OutputLimits(900_000, 10_000),
+            List.of("alerts"),
+            List.of("next"),
+            List.of());
     return new TunnelDetectorProcessor(
-        scorer, 0.5, Set.of("safe.com", "mcafee.com"), StateLimit.ofEntries(16), outputs);
+        scorer,
+        new DetectorSettings(
+            0.5,
+            DetectorSettings.DEFAULT_LATENESS,
+            DomainSet.of(List.of()),
+            DomainSet.of(Set.of("safe.com", "mcafee.com")),
+            StateLimit.ofEntries(16)),
+        outputs);
   }
 
   private static TunnelScorer builtIn() {

@@ -2,7 +2,6 @@ package io.hamstring.kafka.admin;
 
 import io.hamstring.kafka.common.KafkaErrorClassifier;
 import io.hamstring.kafka.common.KafkaTypeConverter;
-import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.LogEnd;
 import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.TransactionAdmin;
@@ -129,13 +128,7 @@ public record KafkaOffsetReader(Admin admin, String group, List<String> topics)
     if (!unstable.isEmpty()) {
       offsets = await(listGroupOffsets(requested, false, millis));
     }
-    var committed = new HashMap<Partition, CommittedOffset>();
-    offsets.forEach(
-        (name, offset) -> {
-          if (offset != null) {
-            committed.put(KafkaTypeConverter.fromKafka(name), KafkaTypeConverter.fromKafka(offset));
-          }
-        });
+    var committed = KafkaTypeConverter.committedIn(offsets);
     // The client also leaves out the partitions of a deleted topic.
     unstable.removeIf(
         partition ->

@@ -82,4 +82,17 @@ public final class KafkaTypeConverter {
                 toKafka(committedOffset.position(), committedOffset.metadata())));
     return converted;
   }
+
+  /** Leaves out the partitions that have no committed offset. */
+  public static Map<Partition, CommittedOffset> committedIn(
+      Map<TopicPartition, OffsetAndMetadata> offsets) {
+    var committed = new HashMap<Partition, CommittedOffset>();
+    offsets.forEach(
+        (name, offset) -> {
+          if (offset != null) {
+            committed.put(fromKafka(name), fromKafka(offset));
+          }
+        });
+    return committed;
+  }
 }

@@ -217,13 +217,7 @@ public final class OffsetSnapshotReader implements AutoCloseable {
     unstable.removeAll(KafkaTypeConverter.fromKafka(stable.keySet()));
     var all = new HashMap<>(others);
     all.putAll(stable);
-    var committed = new HashMap<Partition, CommittedOffset>();
-    all.forEach(
-        (name, offset) -> {
-          if (offset != null) {
-            committed.put(KafkaTypeConverter.fromKafka(name), KafkaTypeConverter.fromKafka(offset));
-          }
-        });
+    var committed = KafkaTypeConverter.committedIn(all);
     return new GroupOffsets(committed, unstable);
   }
 

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutputKeyFormatsTest {
 
   private static final String OTHER = "other";
-  private static final Registry REGISTRY = new Registry("http://r", null, null, null, List.of());
+  private static final Registry REGISTRY =
+      new Registry("http://r", null, null, null, List.of(), FormatSettings.Mapping.V1);
 
   private final Scenario scenario = Scenario.of(StageProcessor.of(OutputKeyFormatsTest::process));
 
@@ -54,7 +55,7 @@ class OutputKeyFormatsTest {
 
   private void configure(boolean readsKeys, List<OutputSchemas> schemas) {
     scenario.outputTopics = List.of(new Output(Scenario.OUT, null), new Output(OTHER, null));
-    scenario.formats = new FormatSettings(REGISTRY, readsKeys, true, schemas);
+    scenario.formats = new FormatSettings(REGISTRY, readsKeys, true, schemas, List.of());
   }
 
   private void write(int partition, String letters) {

@@ -87,7 +87,7 @@ class DebeziumTest {
                       AVRO,
                       AVRO + TOPIC,
                       DebeziumManual.statement(),
-                      new FormatSettings(access, true, true, List.of()))
+                      new FormatSettings(access, true, true, List.of(), List.of()))
                   .start()) {
         awaitEqual("the snapshot", 36);
         // The manual names this fault of Apicurio's converter.

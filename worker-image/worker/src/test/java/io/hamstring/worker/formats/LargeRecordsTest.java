@@ -54,7 +54,7 @@ class LargeRecordsTest {
           DATABASE, "CREATE TABLE series (type text, unit text, last int, points int, bytes int)");
       var topic = kafka.createTopic(SqlWorkers.CONCURRENCY);
       send(kafka, topic, series(registry.add("AVRO", SCHEMA)));
-      var formats = new FormatSettings(registry.settings(), false, true, List.of());
+      var formats = new FormatSettings(registry.settings(), false, true, List.of(), List.of());
 
       try (var worker =
           new SqlWorkers(folder, kafka, database).of(DATABASE, topic, STATEMENT, formats).start()) {

@@ -72,7 +72,7 @@ class RealRegistryTest {
         var registry = new RealRegistry(folder);
         var database = new PostgresServer("secret").with("fsync", "off")) {
       kafka = started;
-      access = new Registry(registry.url(), null, null, null, List.of());
+      access = new Registry(registry.url(), null, null, null, List.of(), FormatSettings.Mapping.V1);
       var changelog = ChangelogTopics.name(StageType.CUSTOM.id(), INPUT);
       Stream.of(INPUT, DEAD_LETTERS, changelog, CountingCopy.ALL, CountingCopy.ORDERS)
           .forEach(topic -> kafka.createTopicNamed(topic, 1));
@@ -228,7 +228,7 @@ class RealRegistryTest {
     return TestWorkerSettings.readingFrom(
             kafka.broker().bootstrapServers(), GroupProtocol.CLASSIC, input)
         .settings()
-        .with(stage.withFormats(new FormatSettings(access, true, true, outputs)));
+        .with(stage.withFormats(new FormatSettings(access, true, true, outputs, List.of())));
   }
 
   private void send(List<Example> records) {

@@ -77,7 +77,7 @@ class RegistrySidecarTest {
             Map.of("sidecar", Map.of("port", sidecar.port(), "state", true)),
             new Output("out", StageType.CUSTOM));
     var output = new OutputSchemas("out", null, new SchemaVersion("orders-value", 1));
-    var formats = new FormatSettings(registry.settings(), true, true, List.of(output));
+    var formats = new FormatSettings(registry.settings(), true, true, List.of(output), List.of());
     return new StageProcessorFactory(
             getClass().getClassLoader(), TestStageSettings.CLOCK, Path.of(""))
         .create(settings.with(settings.stage().withFormats(formats)));
