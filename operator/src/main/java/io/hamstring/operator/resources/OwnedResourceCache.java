@@ -18,6 +18,7 @@ import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfig
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
 import java.util.Collection;
@@ -85,6 +86,16 @@ public final class OwnedResourceCache {
             if (isOnlyStatusChanged(newer, older)) {
               statusChanged(newer);
             }
+          }
+
+          /**
+           * Leaves out the operator's latest writes. The framework would scan those of all
+           * pipelines in each call, and it keeps a write whose event has overtaken the response.
+           */
+          @Override
+          public List<R> byIndex(String index, String key) {
+            IndexerResourceCache<R> listed = manager();
+            return listed.byIndex(index, key);
           }
         });
     informer(kind)
