@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 
 /**
  * One reconciliation of a pipeline: resolve, plan, apply. It decides on one snapshot, and only
- * {@link #apply} writes objects.
+ * {@link #apply} and {@link #stopSuspended} write objects.
  *
  * @param valid the result of validating the latest spec on its own
  * @param before the decisions of the previous steps
@@ -85,7 +85,13 @@ record Reconciliation(
       DrainPlanner.Result draining,
       Source source,
       Writes writes,
-      Decision decision) {}
+      Decision decision) {
+
+    /** A failure of the latest spec takes precedence over the result of the writes. */
+    ApplyResult resultAfter(ApplyResult written) {
+      return result.isSuccess() ? written : result;
+    }
+  }
 
   /** What a reconciliation is allowed to change in the cluster. */
   private enum Writes {
@@ -107,7 +113,8 @@ record Reconciliation(
 
   private Reconciled planAndApply(Target target) {
     if (target.draining() == null) {
-      return resultOf(target, before.plan(), target.result());
+      var stopped = guarded(this::stopSuspended, Function.identity());
+      return resultOf(target, before.plan(), target.resultAfter(stopped));
     }
     return guarded(
         () -> {
@@ -122,6 +129,11 @@ record Reconciliation(
               case PLANS_ONLY -> resultOf(target, before.plan(), failure);
               case NOTHING -> resultOf(target, before.plan(), target.result());
             });
+  }
+
+  /** Workers can be stopped without a plan, as after a restart without the Kafka Secret. */
+  private ApplyResult stopSuspended() {
+    return supervisor.parts().applier().stop(resource, snapshot.objects(), suspension());
   }
 
   private Target resolve() {
@@ -281,11 +293,9 @@ record Reconciliation(
     return switch (target.writes()) {
       case ALL_OBJECTS ->
           applier.apply(resource, snapshot.objects(), plan.desired(), plan.stages());
-      case PLANS_ONLY -> {
-        var written =
-            applier.applyPlansOnly(resource, snapshot.objects(), plan.desired(), plan.stages());
-        yield target.result().isSuccess() ? written : target.result();
-      }
+      case PLANS_ONLY ->
+          target.resultAfter(
+              applier.applyPlansOnly(resource, snapshot.objects(), plan.desired(), plan.stages()));
       case NOTHING -> target.result();
     };
   }

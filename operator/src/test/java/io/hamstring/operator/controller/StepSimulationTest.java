@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.hamstring.contract.names.Incarnation;
 import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -112,6 +114,46 @@ class StepSimulationTest {
 
     secret.create();
     pipeline.runUntil("the rollback", () -> pipeline.deployedVersions().equals(proven));
+  }
+
+  @Test
+  void restartedOperatorSuspendsWorkersAlthoughItCanResolveNoSpec() {
+    var stages = FIRST + stage("last", "inputs: {stages: [first]}");
+    start("suspend", 0, stages);
+    var refused =
+        """
+        kafka:
+          bootstrapServers: '127.0.0.1:1'
+          tls: {}
+          authentication:
+            {type: scram-sha-512, username: u, passwordSecret: {name: gone, key: password}}
+        stages:
+        """
+            + stage("first", "inputs: {topics: [in]}, suspend: true")
+            + stage("last", "inputs: {stages: [first]}");
+
+    api.apply(name, refused);
+    pipeline = new SimulatedPipeline(api, name, new Random(0));
+    pipeline.soon(() -> {});
+    pipeline.runFor(30);
+    assertThat(pipeline.state().pipeline()).isEmpty();
+    assertThat(replicas()).containsExactly(0, 1);
+
+    api.apply(name, "suspend: true\n" + refused);
+    pipeline.onEdited();
+    pipeline.runFor(30);
+    assertThat(replicas()).containsExactly(0, 0);
+
+    edit(stages);
+    pipeline.settle();
+    assertThat(replicas()).containsExactly(1, 1);
+    assertThat(api.events(name)).extracting(Event::getReason).doesNotContain("ChangeReverted");
+  }
+
+  private List<Integer> replicas() {
+    return Stream.of("first", "last")
+        .map(stage -> api.deployment(name + "-" + stage).getSpec().getReplicas())
+        .toList();
   }
 
   private static String stage(String name, String fields) {

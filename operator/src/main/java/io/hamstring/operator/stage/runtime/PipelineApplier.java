@@ -25,6 +25,7 @@ import io.hamstring.operator.resources.StageDeployment;
 import io.hamstring.operator.spec.FeederGraph;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.spec.Suspension;
 import io.hamstring.operator.stage.StagePlan;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -100,6 +101,20 @@ public record PipelineApplier(
     }
     return resourceApplier.applyWithoutDeleting(
         owner, snapshot, objects, decisions(existing), withDefaultAccount(owner, existing));
+  }
+
+  /** Scales the Deployments of the suspended stages to zero, and changes nothing else. */
+  public ApplyResult stop(
+      HamstringPipeline owner, PipelineObjects snapshot, Suspension suspension) {
+    var decisions =
+        snapshot.deployments().stream()
+            .map(
+                live -> live.getMetadata().getLabels().getOrDefault(ReservedPodNames.COMPONENT, ""))
+            .filter(stage -> suspension.ofPipeline() || suspension.ofStages().contains(stage))
+            .flatMap(stage -> snapshot.deploymentOf(stage).stream())
+            .map(live -> scaled(live, 0))
+            .toList();
+    return resourceApplier.applyWithoutDeleting(owner, snapshot, List.of(), decisions, Set.of());
   }
 
   /**
@@ -254,16 +269,16 @@ public record PipelineApplier(
               plan.mayRunOldTemplate()));
       planned
           .predecessor()
-          .ifPresent(live -> decisions.add(ofPredecessor(live, plan.predecessorReplicas())));
+          .ifPresent(live -> decisions.add(scaled(live, plan.predecessorReplicas())));
     }
     return decisions;
   }
 
   /**
-   * The decision for the Deployment with a renamed stage's former name. When that Deployment is
-   * scaled to zero, its replica count is stored in case the rename is reverted.
+   * The decision for a Deployment without a plan, such as the one with a renamed stage's former
+   * name. When it is scaled to zero, its replica count is stored for a later start.
    */
-  private static DeploymentDecision ofPredecessor(StageDeployment live, int replicas) {
+  private static DeploymentDecision scaled(StageDeployment live, int replicas) {
     var before = live.replicas() > 0 ? OptionalInt.of(live.replicas()) : live.replicasBeforeStop();
     return new DeploymentDecision(
         live.object().getMetadata().getName(),
