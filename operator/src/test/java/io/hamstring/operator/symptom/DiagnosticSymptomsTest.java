@@ -71,8 +71,8 @@ class DiagnosticSymptomsTest {
   }
 
   @ParameterizedTest
-  // LookupTableSymptomsTest covers these, because a report also has them per table.
-  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "TABLE_.*")
+  // LookupTableSymptomsTest covers the waits for tables, because a report also has them per table.
+  @EnumSource(from = "UNREADABLE_RECORDS", to = "STATE_MISMATCH")
   void waitingPartitionIsNotBlamedOnItsRecord(ProblemCode cause) {
     assertThat(alertsOf(ObservedStage.caughtUp(0, Report.of("w-0", 1).blocked(0, cause, DETAIL))))
         .singleElement()
