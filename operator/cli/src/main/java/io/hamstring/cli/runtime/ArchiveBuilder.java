@@ -5,14 +5,13 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.hamstring.broker.ChildProcess;
+import io.hamstring.cli.runtime.ClassArchives.Job;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * The process that builds {@link ClassArchives}. It outlives the run that starts it, so that nobody
@@ -21,31 +20,9 @@ import java.util.List;
  */
 final class ArchiveBuilder {
 
-  private static final String JAVA =
-      Path.of(System.getProperty("java.home"), "bin", "java").toString();
-  private static final String IN_BACKGROUND = "trap '' INT HUP; exec nice -n 19 \"$@\"";
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private ArchiveBuilder() {}
-
-  /** An archive to build from a class list, for JVMs with this class path. */
-  record Job(Path archive, Path list, String classPath) {}
-
-  /** Starts the process for archives in {@code folder}. It inherits none of this JVM's streams. */
-  static Process start(Path folder, List<Job> jobs, Path log) throws IOException {
-    var command = new ArrayList<>(List.of("sh", "-c", IN_BACKGROUND, "sh", JAVA));
-    command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(ArchiveBuilder.class.getName(), folder.toString()));
-    for (var job : jobs) {
-      command.addAll(List.of(job.archive().toString(), job.list().toString(), job.classPath()));
-    }
-    return new ProcessBuilder(command)
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
-        .start();
-  }
 
   /** Takes the folder, followed by the components of each {@link Job}. */
   public static void main(String[] arguments) throws IOException {
@@ -90,7 +67,7 @@ final class ArchiveBuilder {
     var usable = Files.write(job.list().resolveSibling("archive.classes"), classes, ISO_8859_1);
     return ChildProcess.start(
         new ProcessBuilder(
-                JAVA,
+                ClassArchives.JAVA,
                 "-Xshare:dump",
                 "-Xmx512m",
                 "-XX:+UseSerialGC",

@@ -1,6 +1,5 @@
 package io.hamstring.cli.runtime;
 
-import io.hamstring.cli.runtime.ArchiveBuilder.Job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +30,8 @@ record ClassArchives(Path folder, Path run) {
   static final String BROKER = "broker";
   static final String WORKER = "worker";
 
+  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  private static final String IN_BACKGROUND = "trap '' INT HUP; exec nice -n 19 \"$@\"";
   private static final Logger LOG = LoggerFactory.getLogger(ClassArchives.class);
   private static final String LIST_SUFFIX = ".classlist";
   private static final int MAX_OTHER_FOLDERS = 1;
@@ -94,7 +95,7 @@ record ClassArchives(Path folder, Path run) {
       }
       Files.createDirectories(folder);
       deleteOldFolders();
-      return Optional.of(ArchiveBuilder.start(folder, jobs, run.resolve("class-archives.log")));
+      return Optional.of(startBuilder(jobs, run.resolve("class-archives.log")));
     } catch (IOException failure) {
       LOG.warn("cannot write the class archives to {}", folder, failure);
       return Optional.empty();
@@ -112,6 +113,25 @@ record ClassArchives(Path folder, Path run) {
           .filter(file -> file.toString().endsWith(LIST_SUFFIX))
           .max(Comparator.comparingLong(file -> file.toFile().length()));
     }
+  }
+
+  /** An archive to build from a class list, for JVMs with this class path. */
+  record Job(Path archive, Path list, String classPath) {}
+
+  /** Starts the {@link ArchiveBuilder}. It inherits none of this JVM's streams. */
+  private Process startBuilder(List<Job> jobs, Path log) throws IOException {
+    var command = new ArrayList<>(List.of("sh", "-c", IN_BACKGROUND, "sh", JAVA));
+    command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of(ArchiveBuilder.class.getName(), folder.toString()));
+    for (var job : jobs) {
+      command.addAll(List.of(job.archive().toString(), job.list().toString(), job.classPath()));
+    }
+    return new ProcessBuilder(command)
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(log.toFile())
+        .start();
   }
 
   private void deleteOldFolders() throws IOException {
