@@ -25,14 +25,16 @@ final class DataLossRules {
    * The {@code DataLoss} condition of a running stage. Both the operator and the workers can detect
    * a loss.
    *
-   * <p>For a replaced cluster, the operator's finding is reported, because workers mistake a new
-   * cluster for recreated topics. For a truncated log, the workers' reports are preferred, because
-   * they are more detailed. Worker reports from more than {@link #SAME_LOSS} before the operator's
-   * finding are ignored, so that an old loss does not hide a later Kafka restore.
+   * <p>For a replaced cluster, the operator's finding is reported unless a worker is waiting,
+   * because workers mistake an empty cluster for recreated topics. For a truncated log, the
+   * workers' reports are preferred, because they are more detailed. Worker reports from more than
+   * {@link #SAME_LOSS} before the operator's finding are ignored, so that an old loss does not hide
+   * a later Kafka restore.
    */
   static ObservedCondition dataLoss(StageEvidence evidence) {
     var recent = evidence.window().group().loss().filter(loss -> isRecent(evidence, loss));
     return DatabaseRules.lostDeliveries(evidence)
+        .or(() -> evidence.alertOf(ProblemCode.CLUSTER_REPLACED, "stage %s: %s is waiting: %s"))
         .or(
             () ->
                 recent

@@ -229,6 +229,7 @@ final class KafkaRules {
   private static ObservedCondition rejectedSettings(StageEvidence evidence) {
     var misconfigured =
         evidence.problems(ProblemCode.MISCONFIGURED, ProblemCode.ASSIGNOR_REFUSED).stream()
+            .filter(problem -> evidence.symptomOf(problem) == SymptomType.MISCONFIGURED)
             // At first, a worker whose assignor is refused offers others.
             .filter(
                 problem ->

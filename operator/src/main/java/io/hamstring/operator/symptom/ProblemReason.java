@@ -236,6 +236,7 @@ public enum ProblemReason {
           case TOPIC_MISSING -> WORKERS_WAIT_FOR_TOPIC;
           case PROCESSOR_UNAVAILABLE -> BATCHES_POSTPONED;
           case OFFSETS_LOST -> OFFSETS_LOST;
+          case CLUSTER_REPLACED -> CLUSTER_REPLACED;
           case POISON_RECORD,
               UNDECIDED,
               POSSIBLE_OUTAGE,

@@ -1,6 +1,10 @@
 package io.hamstring.operator.telemetry;
 
+import io.hamstring.contract.report.ProblemCode;
+import io.hamstring.contract.report.ReportedProblem;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.message.Runbook;
+import io.hamstring.operator.telemetry.HistoryLoss.Kind;
 import io.hamstring.operator.telemetry.LastOffset.Fate;
 import io.hamstring.operator.telemetry.PersistedWindow.Expiry;
 import io.hamstring.operator.telemetry.PersistedWindow.Source;
@@ -66,6 +70,27 @@ public record GroupHistory(
     return restorable().isEmpty()
         ? Optional.empty()
         : Optional.of("its offsets have expired, and the operator is restoring them");
+  }
+
+  /**
+   * Whether a worker waits at records that are known to be new. A worker that finds records in
+   * another cluster takes them for a copy, even if the operator saw that cluster while it was
+   * empty. A restart ends the wait, but only {@code earliest} lets a new worker read these records.
+   *
+   * @param latest the poll that produced this history
+   */
+  public boolean hasWorkerWaitingAtNewRecords(StageObservation latest) {
+    var seesNewCluster =
+        !hadOffsets() || loss().filter(loss -> loss.kind() == Kind.CLUSTER_REPLACED).isPresent();
+    return seesNewCluster
+        && latest.offsetReset() == OffsetReset.EARLIEST
+        && latest.at().equals(checkedAt())
+        && lost().isEmpty()
+        && latest.partitions().values().stream().anyMatch(found -> found.committed().value() < 0)
+        && latest.workers().stream()
+            .filter(worker -> worker.hasNewReport() && !worker.terminating())
+            .flatMap(worker -> ReportedProblem.in(worker.report()).stream())
+            .anyMatch(problem -> problem.is(ProblemCode.CLUSTER_REPLACED));
   }
 
   private String describeLoss(Fate fate) {

@@ -120,6 +120,17 @@ class HistorySymptomsTest {
   }
 
   @Test
+  void workerThatWaitsInAnotherClusterReportsThatClusterAndNotItsSettings() {
+    var worker =
+        Report.of("w-0", 1)
+            .recovering(FailureKind.MISCONFIGURED, ProblemCode.CLUSTER_REPLACED, 0, "no offset");
+
+    assertLoss(pollWith(worker), "ClusterReplaced", "w-0", "no offset");
+    assertThat(stage.verdict(SymptomType.MISCONFIGURED).status())
+        .isNotEqualTo(ConditionStatus.TRUE);
+  }
+
+  @Test
   void clusterOfARunningStageIsRememberedAcrossARestart() {
     stage.restartOperator();
     kafka = new KafkaContent("B");

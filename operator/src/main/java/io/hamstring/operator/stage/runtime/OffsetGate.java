@@ -42,8 +42,9 @@ final class OffsetGate {
     if (skipsCheck) {
       suspended.remove(stage);
     }
-    if (history.obstacle().isPresent() || skipsCheck) {
-      return history.obstacle();
+    var obstacle = history.obstacle().or(() -> restartOf(stage));
+    if (obstacle.isPresent() || skipsCheck) {
+      return obstacle;
     }
     var since = requestedAt.computeIfAbsent(stage, _ -> now);
     var isInDoubt =
@@ -57,5 +58,14 @@ final class OffsetGate {
                     + " stage's group skips the check, but can repeat or skip records")
                 .formatted(PipelineAnnotations.NEW_GROUP))
         : Optional.empty();
+  }
+
+  /** The stage is stopped until its waiting workers terminate. */
+  private Optional<String> restartOf(StageKey stage) {
+    return telemetry
+        .of(stage)
+        .filter(window -> window.group().hasWorkerWaitingAtNewRecords(window.latest()))
+        .map(
+            _ -> "its workers restart, because an empty Kafka cluster has replaced the former one");
   }
 }

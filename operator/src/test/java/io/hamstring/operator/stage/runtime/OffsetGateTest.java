@@ -3,9 +3,12 @@ package io.hamstring.operator.stage.runtime;
 import static io.hamstring.operator.telemetry.StageObservations.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.operator.telemetry.KafkaContent;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
+import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,6 +49,42 @@ class OffsetGateTest {
 
     poll(kafka.mirroredTo("B").withoutOffset(0), 15);
     assertThat(start(true).orElseThrow()).contains("another Kafka cluster");
+  }
+
+  @Test
+  void workerThatWaitsInAClusterThatWasEmptyIsRestarted() {
+    poll(kafka, 0);
+    var empty = kafka.mirroredTo("B").withoutOffset(0).logEnds(0, 0);
+    poll(empty, 1);
+    poll(empty, 2);
+    assertThat(start(true)).isEmpty();
+
+    pollWithWaitingWorker(empty.logEnds(0, 7), 3);
+    assertThat(start(true).orElseThrow()).contains("workers restart");
+
+    poll(empty, 4);
+    assertThat(start(false)).isEmpty();
+  }
+
+  @Test
+  void workerThatWaitsInACopyIsNotRestarted() {
+    poll(kafka, 0);
+    pollWithWaitingWorker(kafka, 1);
+    assertThat(start(true)).as("the operator still reaches the former cluster").isEmpty();
+
+    var copy = kafka.mirroredTo("B").withoutOffset(0);
+    pollWithWaitingWorker(copy, 2);
+    pollWithWaitingWorker(copy, 3);
+    poll(copy, 4);
+    assertThat(start(false).orElseThrow()).contains("no worker starts");
+  }
+
+  private void pollWithWaitingWorker(KafkaContent cluster, long second) {
+    var worker =
+        Report.of("w-0", 1)
+            .recovering(FailureKind.MISCONFIGURED, ProblemCode.CLUSTER_REPLACED, 0, "no offset");
+    telemetry.record(
+        STAGE, Duration.ofMinutes(10), cluster.polledAt(second).worker(worker.report()).build());
   }
 
   @Test

@@ -143,6 +143,13 @@ public enum ProblemCode {
   /** The input topic has more partitions than the state is valid for. */
   PARTITIONS_ADDED,
 
+  // Specific codes of rejected settings.
+  /**
+   * The address leads to another Kafka cluster, in which an input partition has records but no
+   * offset. The worker cannot tell whether these records are new or a copy.
+   */
+  CLUSTER_REPLACED,
+
   // Specific codes of an unavailable processor.
   /** A dependency of the stage that has no code of its own. */
   SERVICE_UNAVAILABLE,

@@ -3,6 +3,7 @@ package io.hamstring.recovery.partition;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.contract.report.OffsetJump.Kind;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.KafkaCallException;
@@ -63,13 +64,14 @@ record StartOffsetPolicy(OffsetReset reset, boolean hasLookBack) {
     if (isRecreated) {
       var range = snapshot.ranges().get(partition);
       if (local.wasInOtherCluster() && range.end() > range.start()) {
-        throw new KafkaCallException(
-            FailureKind.MISCONFIGURED,
-            "the address now leads to another Kafka cluster, in which "
-                + partition
-                + " has records but no committed offset, so they may have been processed already;"
-                + " fix the address, or set the group's offsets there",
-            null);
+        throw ProblemCode.CLUSTER_REPLACED.attachTo(
+            new KafkaCallException(
+                FailureKind.MISCONFIGURED,
+                "the address now leads to another Kafka cluster, in which "
+                    + partition
+                    + " has records but no committed offset, so they may have been processed already;"
+                    + " fix the address, or set the group's offsets there",
+                null));
       }
       var start = Position.at(range.start());
       return new Reset(

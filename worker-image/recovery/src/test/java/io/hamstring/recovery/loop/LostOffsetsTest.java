@@ -138,6 +138,7 @@ class LostOffsetsTest {
     scenario.runFor(Duration.ofMinutes(5));
     assertThat(scenario.outputs()).containsExactly("a", "b");
     assertThat(worker.processingLoop.report().toString()).contains("another Kafka cluster");
+    assertThat(worker.processingLoop.report().toString()).contains("CLUSTER_REPLACED");
 
     scenario.kafka.setOffset(Scenario.partition(0), 2);
     scenario.runUntilNoLag();
