@@ -67,7 +67,8 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
             : "");
   }
 
-  private List<Replay.Move> startsOf(Replay replay) {
+  /** The moves that set the first offset of a partition. */
+  List<Replay.Move> startsOf(Replay replay) {
     return MOVING.contains(replay.action())
         ? replay.moves().stream().filter(move -> hadNoOffset(move.partition(), replay)).toList()
         : List.of();

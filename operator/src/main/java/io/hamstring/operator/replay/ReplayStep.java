@@ -118,8 +118,9 @@ record ReplayStep(
           request.action() == ReplayRequest.Action.FROM_DATABASE
               ? planner.resume(gapsFor(replay).resumeOffsets(planner.startedPartitions()), history)
               : planner.plan(request, workers.waiting(request.action()), history);
-      new RewindRetention(pipeline, stage).require(request, moves, group, now);
-      var planned = new MissingOffsets(committed).counted(replay.with(request, moves), group);
+      var missing = new MissingOffsets(committed);
+      var planned = missing.counted(replay.with(request, moves), group);
+      new RewindRetention(pipeline, stage).require(planned, missing, group, now);
       if (request.isDryRun()) {
         return planned
             .losingState(ReplayEffect.losesState(planned, stage, workers))

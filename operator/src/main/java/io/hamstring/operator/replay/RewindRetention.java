@@ -3,12 +3,10 @@ package io.hamstring.operator.replay;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
-import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.spec.TopicFlow;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.TopicRetention;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,13 +14,22 @@ import java.util.stream.Stream;
 /** Refuses a rewind whose results Kafka would delete on arrival, unless the user confirms it. */
 record RewindRetention(Pipeline pipeline, PipelineStage stage) {
 
-  /** Throws a {@link ReplayException} if the moves reach back beyond an output's retention. */
-  void require(ReplayRequest request, List<Replay.Move> moves, StageGroup group, Instant now) {
+  /**
+   * Throws a {@link ReplayException} if the replay reaches back beyond an output's retention.
+   * Setting the first offset of a partition counts as a rewind, even if the position stays the
+   * same.
+   */
+  void require(Replay replay, MissingOffsets missing, StageGroup group, Instant now) {
     var outputs = new TopicFlow(pipeline.stages()).downstreamOf(stage);
-    var rewinds = moves.stream().filter(move -> move.to() < move.from()).toList();
+    var rewinds =
+        Stream.concat(
+                replay.moves().stream().filter(move -> move.to() < move.from()),
+                missing.startsOf(replay).stream())
+            .distinct()
+            .toList();
     if (rewinds.isEmpty()
         || outputs.isEmpty()
-        || pipeline.confirmations().contains(stage.group() + "@" + request.id())) {
+        || pipeline.confirmations().contains(stage.group() + "@" + replay.id())) {
       return;
     }
     var retentions =

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output keeps only the results of the records from offset 15 on. */
 class RewindRetentionTest extends ReplayScenario {
@@ -49,6 +51,18 @@ class RewindRetentionTest extends ReplayScenario {
   @Test
   void rewindWithinTheRetentionRuns() {
     run("id: r1, action: fromTime, time: '1970-01-01T00:00:15Z'");
+    assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"fromBeginning", "fromTime, time: '1970-01-01T00:00:20Z'"})
+  void startOfAGroupWithoutOffsetsIsCheckedToo(String action) {
+    group.offsets.clear();
+    run("id: r1, action: " + action);
+    assertThat(last().message()).contains("set retention.ms=-1 on out");
+
+    group.logs.put("in", new StageGroup.Log("id", 15, 100));
+    run("id: r2, action: " + action);
     assertThat(last().phase()).isEqualTo(Replay.Phase.COMPLETED);
   }
 
