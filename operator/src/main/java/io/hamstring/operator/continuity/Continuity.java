@@ -46,6 +46,17 @@ public record Continuity(Edit edit) {
     };
   }
 
+  /**
+   * The new consumer groups that would keep the edit from being applied until they are confirmed.
+   */
+  public List<String> heldNewGroups(KafkaFacts facts) {
+    return new NewGroupRule(edit)
+        .objections(facts)
+        .flatMap(objection -> objection.groups().stream())
+        .distinct()
+        .toList();
+  }
+
   private Verdict refusal(List<Objection> objections, List<String> unchecked) {
     var groups =
         Stream.concat(

@@ -5,6 +5,9 @@ import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.operator.continuity.Continuity;
+import io.hamstring.operator.continuity.Edit;
+import io.hamstring.operator.spec.NewGroupEntries;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.RequiredTopic;
@@ -138,13 +141,30 @@ record KafkaUsage(
   }
 
   Objections objections() {
-    return new Objections(
-        refusals(),
-        pipeline.stages().stream().flatMap(stage -> usedOutputs(stage).stream()).toList(),
-        pipeline.stages().stream()
-            .filter(this::needsConfirmation)
-            .map(PipelineStage::group)
-            .toList());
+    var held = heldByOperator();
+    var warnings = new ArrayList<String>();
+    var groups = new ArrayList<String>();
+    for (var stage : pipeline.stages()) {
+      warnings.addAll(usedOutputs(stage));
+      if (needsConfirmation(stage)) {
+        groups.add(stage.group());
+      } else if (held.contains(stage.group())) {
+        groups.add(stage.group());
+        warnings.add(
+            ("stage %s has no offsets for its input, but topics of its chain already have records."
+                    + " Consumers may receive each result twice.")
+                .formatted(stage.name()));
+      }
+    }
+    return new Objections(refusals(), warnings, groups);
+  }
+
+  /** The groups that the run's operator would not start. It judges the whole chain of stages. */
+  private List<String> heldByOperator() {
+    var entries = Stream.concat(confirmedGroups.stream(), pipeline.confirmations().stream());
+    var confirmations = new NewGroupEntries(entries.toList(), List.of());
+    return new Continuity(new Edit(pipeline, List.of(), confirmations, Stream::empty))
+        .heldNewGroups(contents.asFacts());
   }
 
   private boolean needsConfirmation(PipelineStage stage) {

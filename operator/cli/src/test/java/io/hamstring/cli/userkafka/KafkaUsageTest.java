@@ -137,6 +137,24 @@ class KafkaUsageTest {
   }
 
   @Test
+  void theConfirmationIncludesEachGroupThatTheOperatorWouldHold() throws IOException {
+    spec +=
+        "  - {name: b, type: alerter, group: h, inputs: {topics: [out]}, outputs: {topics: [end]}}";
+    firstOffsets.put(new TopicPartition("end", 0), 0L);
+    ends.put(new TopicPartition("end", 0), 3L);
+
+    var objections = usage(UNUSED).objections();
+
+    assertThat(objections.groupsToConfirm()).containsExactly("g", "h");
+    assertThat(objections.warnings()).anyMatch(warning -> warning.startsWith("stage a "));
+    assertThat(usage(UNUSED, "h").objections().groupsToConfirm()).containsExactly("g");
+    assertThat(usage(UNUSED, "g", "h").objections().groupsToConfirm()).isEmpty();
+
+    ends.put(IN, 2L);
+    assertThat(usage(UNUSED).objections().groupsToConfirm()).as("no input").containsExactly("h");
+  }
+
+  @Test
   void aMissingLookupTableIsRefusedAlthoughTopicsAreCreated() throws IOException {
     spec =
         spec.replace(
