@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +33,7 @@ final class VariableOrder {
   /**
    * Moves each variable behind those that it refers to, unless the references form a cycle. A
    * reference to a later entry of the same list keeps its meaning in a Pod, where it can read the
-   * value from {@code envFrom}.
+   * value from {@code envFrom}, so that entry stays behind the variable.
    *
    * @param merged entries of {@code lists}, with unique names
    */
@@ -45,30 +46,30 @@ final class VariableOrder {
     }
     var positions = new HashMap<String, Integer>();
     merged.forEach(variable -> positions.put(variable.path("name").asText(), positions.size()));
-    var readers = merged.stream().map(_ -> new ArrayList<Integer>()).toList();
+    var followers = merged.stream().map(_ -> new ArrayList<Integer>()).toList();
     var unresolved = new int[merged.size()];
-    var ready = new PriorityQueue<Integer>();
     for (int reader = 0; reader < merged.size(); reader++) {
       var origin = origins.get(merged.get(reader));
       for (var name : referencesIn(merged.get(reader)).toList()) {
         int target = positions.getOrDefault(name, reader);
-        if (target < reader
-            || (target > reader && !origin.isListedBefore(origins.get(merged.get(target))))) {
-          readers.get(target).add(reader);
+        if (target > reader && origin.isListedBefore(origins.get(merged.get(target)))) {
+          followers.get(reader).add(target);
+          unresolved[target]++;
+        } else if (target != reader) {
+          followers.get(target).add(reader);
           unresolved[reader]++;
         }
       }
-      if (unresolved[reader] == 0) {
-        ready.add(reader);
-      }
     }
+    var ready = new PriorityQueue<Integer>();
+    IntStream.range(0, merged.size()).filter(i -> unresolved[i] == 0).forEach(ready::add);
     var ordered = new ArrayList<JsonNode>();
     while (!ready.isEmpty()) {
       int next = ready.remove();
       ordered.add(merged.get(next));
-      for (int reader : readers.get(next)) {
-        if (--unresolved[reader] == 0) {
-          ready.add(reader);
+      for (int follower : followers.get(next)) {
+        if (--unresolved[follower] == 0) {
+          ready.add(follower);
         }
       }
     }

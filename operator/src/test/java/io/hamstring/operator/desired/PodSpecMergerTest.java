@@ -88,6 +88,7 @@ class PodSpecMergerTest {
           escaped reference                 | URL=db         | USER=ada URL=$$(USER)   | URL USER
           reference to envFrom              | A=1 B=1        | A=$(OTHER)              | A B
           value of envFrom is saved         | OLD=$(A) A=new | B=1                     | OLD A B
+          moved variable reads envFrom      | A=$(X)$(B) B=1 | X=1                     | X A B
           reference to itself               | A=1 B=1        | A=$(A)                  | A B
           cycle                             | A=1 B=$(A) C=1 | A=$(B)                  | A B C
           """)
