@@ -13,4 +13,10 @@ package io.hamstring.contract.offsets;
 public record SeriesMark(int count, String limited, boolean hasUnproven) {
 
   public static final SeriesMark NONE = new SeriesMark(0, "", false);
+
+  /** Whether the series is at least as long as the limit in {@code limited}. */
+  public boolean hasReachedLimit() {
+    var limit = limited.substring(limited.lastIndexOf(':') + 1);
+    return limit.matches("\\d{1,10}") && count >= Long.parseLong(limit);
+  }
 }

@@ -73,8 +73,8 @@ public final class GivenUpSeries {
   }
 
   /**
-   * Whether the current series of given-up records began under a previous owner of the partition,
-   * and this worker has added to it without a success in between.
+   * Whether a previous owner of the partition reached its limit in the current series of given-up
+   * records, and this worker has added to it without a success in between.
    */
   public boolean extendsEarlierSeries() {
     return extendsEarlierSeries;
@@ -102,7 +102,8 @@ public final class GivenUpSeries {
   /** Updates the count. Must be called before the batch is added to the uncommitted batches. */
   void batchFinished(Batch batch, List<RecordFailure> givenUp) {
     latest = counts(current(), batch, givenUp);
-    extendsEarlierSeries = (extendsEarlierSeries || !hasBatch) && latest.last() > batch.size();
+    boolean followsLimit = hasBatch ? extendsEarlierSeries : committed.get().hasReachedLimit();
+    extendsEarlierSeries = followsLimit && latest.last() > batch.size();
     hasBatch = true;
   }
 

@@ -185,6 +185,30 @@ class MaxConsecutiveTest {
     assertThat(sourcesIn(Scenario.DEAD)).isEqualTo(offsets(0, 304));
   }
 
+  /**
+   * The old version may have been blocked by an outage, which the canary mistakes for bad records.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aVersionOnTrialContinuesNoSeriesThatEndedBelowTheLimit(boolean reachedAnEarlierLimit) {
+    write(reachedAnEarlierLimit ? "rrr" : "...");
+    var first = scenario.start("first");
+    scenario.runUntilNoLag();
+    stop(first);
+    scenario.onPoison = scenario.onPoison.withMaxConsecutive(100);
+    write(".r");
+    var proven = scenario.start("proven");
+    scenario.runUntilNoLag();
+    stop(proven);
+    write("r".repeat(50));
+
+    var canary = scenario.start("canary");
+    canary.isOnTrial = true;
+    canary.knownBadEnd = 6;
+
+    assertBlockedAt(canary, 6);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 50})
   void theStateHasNothingFromBehindTheBlockAndALookBackDoesNotCount(int lookBack) {
