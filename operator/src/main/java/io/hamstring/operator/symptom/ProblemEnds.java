@@ -146,7 +146,11 @@ record ProblemEnds(StageEvidence evidence) {
             .anyMatch(
                 report -> ReportedProblem.find(report, ProblemCode.NO_RECORD_SUCCEEDS).isPresent());
     var stalledSince = evidence.window().stalledSince().get(partition);
-    return owners.isEmpty()
+    // Without members, only a request can have moved the offset.
+    boolean isAdvancing =
+        evidence.latest().at().equals(stalledSince)
+            && !evidence.latest().group().members().isEmpty();
+    return owners.isEmpty() && !isAdvancing
         || committedOffsetIn(record).equals(Optional.of(record.offset() + 1))
         || isRetrying && stalledSince != null && stalledSince.isBefore(evidence.latest().at());
   }

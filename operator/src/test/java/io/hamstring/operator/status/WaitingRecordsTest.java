@@ -62,6 +62,7 @@ class WaitingRecordsTest {
   private String fields = "";
   private boolean hasOtherStage = true;
   private boolean isKafkaDown;
+  private boolean isSilent;
   private int replicas;
   private int arriving;
   private int capacity;
@@ -227,6 +228,17 @@ class WaitingRecordsTest {
   }
 
   @Test
+  void commitsClearTheBlockWithoutWorkerReports() {
+    blockAndReplayTo(committed + 1);
+    isSilent = true;
+    expectFor(60, "PoisonRecords", BLOCKED);
+
+    capacity = 1;
+    run(30);
+    assertThat(condition("PoisonRecords")).doesNotStartWith("True");
+  }
+
+  @Test
   void aRewindClearsTheBlock() {
     blockAndReplayTo(2);
     run(15);
@@ -293,7 +305,9 @@ class WaitingRecordsTest {
       end += 5L * arriving;
       committed = Math.min(end, committed + 5L * capacity);
       var poll = StageObservations.at(second);
-      if (replicas > 0) {
+      if (isSilent) {
+        poll.readyWorkerWithoutReport("w-1").member("w-1", 0, 1);
+      } else if (replicas > 0) {
         poll.worker(report.report());
       }
       if (isKafkaDown) {
