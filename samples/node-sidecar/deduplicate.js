@@ -1,5 +1,6 @@
 // A stateful stage that drops a record if its value equals the previous value of the same key.
 const { createHash } = require('node:crypto');
+const { writeFile } = require('node:fs');
 const { createServer } = require('node:http');
 const { text } = require('node:stream/consumers');
 
@@ -63,5 +64,9 @@ const server = createServer(async (request, response) => {
   }
 });
 server.keepAliveTimeout = 0; // The worker reuses its connections.
-server.listen(Number(process.env.HAMSTRING_SIDECAR_PORT), '127.0.0.1');
+server.listen(Number(process.env.HAMSTRING_SIDECAR_PORT), '127.0.0.1', () => {
+  // While this file is empty, Kubernetes reports the end of the log after a crash, and logs can quote records.
+  const path = process.env.HAMSTRING_TERMINATION_LOG ?? '/dev/termination-log';
+  writeFile(path, '{}', { flag: 'r+' }, () => {}); // It exists only in a pod.
+});
 process.on('SIGTERM', () => process.exit(0)); // PID 1 in a container ignores SIGTERM by default.

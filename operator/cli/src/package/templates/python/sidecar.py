@@ -28,7 +28,7 @@ import traceback
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
-from contextlib import ContextDecorator, contextmanager
+from contextlib import ContextDecorator, contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from decimal import Decimal, getcontext, setcontext
@@ -629,7 +629,16 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
         request_queue_size = 1024  # parallelRecords causes many simultaneous connection attempts
 
     signal.signal(signal.SIGTERM, _exit)  # PID 1 ignores SIGTERM by default
-    Server(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Handler).serve_forever()
+    server = Server(("127.0.0.1", int(os.environ["HAMSTRING_SIDECAR_PORT"])), Handler)
+    _write_termination_log()
+    server.serve_forever()
+
+
+def _write_termination_log() -> None:
+    """While this file is empty, Kubernetes reports the end of the log after a crash, and logs can quote records."""
+    path = os.environ.get("HAMSTRING_TERMINATION_LOG", "/dev/termination-log")
+    with suppress(OSError), open(path, "r+b") as file:  # it exists only in a pod
+        file.write(b"{}")
 
 
 def _respond(request: dict[str, Any], stage: Stage) -> _Response:
