@@ -13,26 +13,13 @@ import io.hamstring.operator.status.PipelineMetrics;
  * Forwards fencing results to the standby controller, the pipeline's supervisor, the metrics and
  * Events. A standby takeover does not wait for the supervisor.
  */
-public final class FencingDispatcher implements FencingListener {
-
-  private final Supervisors supervisors;
-  private final ManagedPipelines pipelines;
-  private final StandbyController standby;
-  private final PipelineMetrics metrics;
-  private final EventRecorder events;
-
-  public FencingDispatcher(
-      Supervisors supervisors,
-      ManagedPipelines pipelines,
-      StandbyController standby,
-      PipelineMetrics metrics,
-      EventRecorder events) {
-    this.supervisors = supervisors;
-    this.pipelines = pipelines;
-    this.standby = standby;
-    this.metrics = metrics;
-    this.events = events;
-  }
+public record FencingDispatcher(
+    Supervisors supervisors,
+    ManagedPipelines pipelines,
+    StandbyController standby,
+    PipelineMetrics metrics,
+    EventRecorder events)
+    implements FencingListener {
 
   @Override
   public void onMemberRemoved(DeadWorker deadWorker) {

@@ -51,31 +51,6 @@ public record OperatorSettings(
     }
   }
 
-  /** Settings without limits for pipelines. */
-  public OperatorSettings(
-      Set<String> namespaces,
-      WorkerImage workerImage,
-      Duration pollInterval,
-      TimeScale timeScale,
-      InetSocketAddress httpServer,
-      String leaseHolder,
-      WebhookSettings webhook,
-      String namespace,
-      OptionalInt statusPagePort) {
-    this(
-        namespaces,
-        workerImage,
-        pollInterval,
-        timeScale,
-        httpServer,
-        leaseHolder,
-        webhook,
-        namespace,
-        statusPagePort,
-        PipelinePolicy.NONE,
-        true);
-  }
-
   /**
    * Reads the settings from environment variables.
    *
@@ -199,7 +174,9 @@ public record OperatorSettings(
         "",
         WebhookSettings.OFF,
         "default",
-        OptionalInt.of(0));
+        OptionalInt.of(0),
+        PipelinePolicy.NONE,
+        /* disruptionBudgets= */ true);
   }
 
   public OperatorSettings with(Duration otherPollInterval, TimeScale otherTimeScale) {

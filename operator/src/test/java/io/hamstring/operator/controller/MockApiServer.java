@@ -20,6 +20,7 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.desired.WorkerImage;
 import io.hamstring.operator.spec.PipelineAnnotations;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.operator.telemetry.TimeScale;
@@ -96,7 +97,9 @@ final class MockApiServer implements AutoCloseable {
         "",
         WebhookSettings.OFF,
         "default",
-        OptionalInt.of(0));
+        OptionalInt.of(0),
+        PipelinePolicy.NONE,
+        /* disruptionBudgets= */ true);
   }
 
   /** If the address has no broker, new stages are confirmed, because they would wait for one. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.hamstring.operator.HamstringOperator;
+import io.hamstring.operator.spec.PipelinePolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -100,7 +101,9 @@ class OperatorHealthTest {
                 "follower",
                 usual.webhook(),
                 usual.namespace(),
-                usual.statusPagePort()));
+                usual.statusPagePort(),
+                PipelinePolicy.NONE,
+                /* disruptionBudgets= */ true));
 
     assertThat(OperatorHttp.statusPage(operator, "p")).contains("\"active\":false");
     awaitLiveness(200);

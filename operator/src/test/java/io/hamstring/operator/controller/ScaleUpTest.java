@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.net.InetSocketAddress;
@@ -50,7 +51,9 @@ class ScaleUpTest {
               "",
               WebhookSettings.OFF,
               "default",
-              OptionalInt.of(0)));
+              OptionalInt.of(0),
+              PipelinePolicy.NONE,
+              /* disruptionBudgets= */ true));
 
   @AfterEach
   void stop() {

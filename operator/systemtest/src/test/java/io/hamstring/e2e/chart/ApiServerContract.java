@@ -23,6 +23,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.net.InetSocketAddress;
@@ -80,7 +81,9 @@ abstract class ApiServerContract extends CrdContract {
         leaseHolder,
         webhook,
         namespace,
-        OptionalInt.empty());
+        OptionalInt.empty(),
+        PipelinePolicy.NONE,
+        /* disruptionBudgets= */ true);
   }
 
   private static boolean ownsField(HasMetadata object, String manager, String field) {

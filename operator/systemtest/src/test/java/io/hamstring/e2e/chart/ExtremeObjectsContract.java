@@ -12,6 +12,7 @@ import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.KubernetesClientFactory;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.io.ByteArrayOutputStream;
@@ -82,7 +83,9 @@ abstract class ExtremeObjectsContract extends ApiServerContract {
             "",
             WebhookSettings.OFF,
             namespace,
-            OptionalInt.empty()));
+            OptionalInt.empty(),
+            PipelinePolicy.NONE,
+            /* disruptionBudgets= */ true));
   }
 
   private static String nested(int levels) {

@@ -9,6 +9,7 @@ import io.hamstring.broker.ChildProcess;
 import io.hamstring.operator.HamstringOperator;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.desired.WorkerImage;
+import io.hamstring.operator.spec.PipelinePolicy;
 import io.hamstring.operator.telemetry.TimeScale;
 import io.hamstring.operator.webhook.WebhookSettings;
 import java.io.IOException;
@@ -156,7 +157,9 @@ class RealUpgradeTest extends UpgradeContract {
             pod,
             new WebhookSettings("127.0.0.1", 0, "ops", WEBHOOK, WEBHOOK, "ops-" + WEBHOOK),
             "ops",
-            OptionalInt.empty()));
+            OptionalInt.empty(),
+            PipelinePolicy.NONE,
+            /* disruptionBudgets= */ true));
   }
 
   /** Readiness requires a certificate, so the first check has run. */

@@ -100,10 +100,6 @@ public record WorkerSettings(
     return with(stage.with(stage.inputs, stage.group, asStandby), kafka);
   }
 
-  public WorkerSettings withRecordLimits(RecordLimits limits) {
-    return with(stage.withRecordLimits(limits), kafka);
-  }
-
   public WorkerSettings with(Stage otherStage) {
     return with(otherStage, kafka);
   }

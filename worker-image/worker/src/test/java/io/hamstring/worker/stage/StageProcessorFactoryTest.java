@@ -326,7 +326,8 @@ class StageProcessorFactoryTest {
 
   private static StageProcessor<?> createParallel(StageType type, String className) {
     var settings = TestStageSettings.of(type, className, Map.of(), OUT);
-    return TestProcessors.factory().create(settings.withRecordLimits(new RecordLimits(8, 0)));
+    return TestProcessors.factory()
+        .create(settings.with(settings.stage().withRecordLimits(new RecordLimits(8, 0))));
   }
 
   public static final class Joining implements StatefulRecordProcessor {

@@ -243,7 +243,10 @@ class StatefulSidecarProcessorTest {
     var factory = TestProcessors.factory();
 
     assertThat(factory.create(settings).initialState()).isSameAs(StateSnapshot.EMPTY);
-    assertThatThrownBy(() -> factory.create(settings.withRecordLimits(new RecordLimits(8, 0))))
+    assertThatThrownBy(
+            () ->
+                factory.create(
+                    settings.with(settings.stage().withRecordLimits(new RecordLimits(8, 0)))))
         .isInstanceOf(InvalidSettingsException.class)
         .hasMessageContaining("parallelRecords cannot be used for a stage with state");
   }
