@@ -248,6 +248,10 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     }
     var running = before.pipeline().get();
     var snapshot = snapshotOf(before.outcome().resource());
+    // A stopping operator empties its caches, so the snapshot may be incomplete.
+    if (!cache.isRunning()) {
+      return false;
+    }
     var plans = ErrorBoundary.attempt(key, () -> parts.planner().plansFor(snapshot, plan));
     var current = plans.orElse(before.plans());
     var scaling =

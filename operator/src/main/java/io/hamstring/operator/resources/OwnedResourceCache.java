@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import com.google.common.collect.Sets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -21,11 +22,12 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.TransformingItemStore;
-import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +54,15 @@ public final class OwnedResourceCache {
 
   /** The UIDs of the objects in the informers' first lists whose events have yet to arrive. */
   private final Set<String> firstListed = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The names of the objects that the operator has created, until their events arrive. The
+   * framework's own index of them hashes whole objects in each call.
+   */
+  private final Map<Children, Set<String>> created = new ConcurrentHashMap<>();
+
+  /** The objects of one kind that have this owner. */
+  private record Children(Class<?> kind, String ownerUid) {}
 
   /** Creates the informers. The framework asks once, before its threads start. */
   public List<EventSource<?, HamstringPipeline>> eventSources(
@@ -80,6 +91,31 @@ public final class OwnedResourceCache {
                 .withOnUpdateFilter((newer, older) -> !isOnlyStatusChanged(newer, older))
                 .build(),
             context) {
+          @Override
+          public void onAdd(R added) {
+            super.onAdd(added);
+            forgetCreation(kind, added);
+          }
+
+          @Override
+          public void onDelete(R last, boolean isStale) {
+            super.onDelete(last, isStale);
+            forgetCreation(kind, last);
+          }
+
+          /** Steps can outlast the informers, and a stopped informer throws an exception. */
+          @Override
+          public Optional<R> get(ResourceID id) {
+            try {
+              return super.get(id);
+            } catch (NoSuchElementException unwatched) {
+              if (isRunning()) {
+                throw unwatched;
+              }
+              return Optional.empty();
+            }
+          }
+
           @Override
           public void onUpdate(R older, R newer) {
             super.onUpdate(older, newer);
@@ -170,45 +206,59 @@ public final class OwnedResourceCache {
   }
 
   <R extends HasMetadata> Optional<R> find(Class<R> kind, String namespace, String name) {
-    // Polls can outlast the informers, and a stopped informer throws an exception.
-    return informer(kind).isRunning()
-        ? informer(kind).get(new ResourceID(name, namespace)).map(kind::cast)
-        : Optional.empty();
+    return informer(kind).get(new ResourceID(name, namespace));
   }
 
   /** The objects that a pipeline owns, and those with its label. */
   List<HasMetadata> objectsOf(PipelineKey pipeline, String uid) {
-    var owner = new HamstringPipeline();
-    owner.setMetadata(
-        new ObjectMetaBuilder()
-            .withNamespace(pipeline.namespace())
-            .withName(pipeline.name())
-            .withUid(uid)
-            .build());
-    return informers.values().stream()
-        .<HasMetadata>flatMap(informer -> objectsOf(owner, informer))
+    return informers.keySet().stream()
+        .<HasMetadata>flatMap(kind -> objectsOf(pipeline, uid, kind))
         .toList();
   }
 
-  private static <R extends HasMetadata> Stream<R> objectsOf(
-      HamstringPipeline owner, InformerEventSource<R, HamstringPipeline> informer) {
-    var metadata = owner.getMetadata();
-    var label = indexKey(metadata.getNamespace(), KubernetesNames.ofPipeline(metadata.getName()));
-    // The framework's index has the operator's latest writes, but follows a late list only slowly.
-    return Stream.of(
-            informer.getSecondaryResources(owner),
-            informer.byIndex(BY_PIPELINE, metadata.getUid()),
-            informer.byIndex(BY_PIPELINE, label))
-        .flatMap(Collection::stream)
-        .map(child -> new ResourceID(child.getMetadata().getName(), metadata.getNamespace()))
-        .distinct()
-        .flatMap(id -> informer.get(id).stream());
+  private <R extends HasMetadata> Stream<R> objectsOf(
+      PipelineKey pipeline, String uid, Class<R> kind) {
+    // An object is in the index before it leaves this set, so the set is read first.
+    var names = new LinkedHashSet<>(created.getOrDefault(new Children(kind, uid), Set.of()));
+    var label = indexKey(pipeline.namespace(), KubernetesNames.ofPipeline(pipeline.name()));
+    for (var key : List.of(uid, label)) {
+      informer(kind)
+          .byIndex(BY_PIPELINE, key)
+          .forEach(child -> names.add(child.getMetadata().getName()));
+    }
+    return names.stream().flatMap(name -> find(kind, pipeline.namespace(), name).stream());
   }
 
   @SuppressWarnings("unchecked")
   <R extends HasMetadata> R write(R object, UnaryOperator<R> request) {
     var kind = (Class<R>) object.getClass();
-    return informer(kind).eventFilteringUpdateAndCacheResource(object, request);
+    var metadata = object.getMetadata();
+    boolean isNew = find(kind, metadata.getNamespace(), metadata.getName()).isEmpty();
+    if (isNew) {
+      for (var owner : metadata.getOwnerReferences()) {
+        created.merge(
+            new Children(kind, owner.getUid()),
+            Set.of(metadata.getName()),
+            (earlier, added) -> Set.copyOf(Sets.union(earlier, added)));
+      }
+    }
+    try {
+      return informer(kind).eventFilteringUpdateAndCacheResource(object, request);
+    } catch (RuntimeException failed) {
+      if (isNew) {
+        forgetCreation(kind, object);
+      }
+      throw failed;
+    }
+  }
+
+  private void forgetCreation(Class<?> kind, HasMetadata object) {
+    var name = Set.of(object.getMetadata().getName());
+    for (var owner : object.getMetadata().getOwnerReferences()) {
+      created.computeIfPresent(
+          new Children(kind, owner.getUid()),
+          (_, names) -> names.equals(name) ? null : Set.copyOf(Sets.difference(names, name)));
+    }
   }
 
   @SuppressWarnings("unchecked")
