@@ -1068,7 +1068,7 @@ spec:
                 items:
                   properties:
                     action:
-                      description: "Action to perform. fromBeginning, fromTime and fromOffsets reset the stage's offsets, which duplicates outputs and clears state. If fromOffsets points to a record that is blocking its partition, that record is only retried. skip skips blocking records. deadLetters reprocesses the stage's dead letters. keepState and discardState resume partitions whose state does not match their offset, using the changelog's state or an empty state, respectively. fromDatabase resumes a sql stage from the offsets in its restored database without applying any record twice."
+                      description: "Action to perform. fromBeginning, fromTime and fromOffsets reset the stage's offsets, which duplicates outputs and clears state and timers. If fromOffsets points to the offset at which a partition is blocked, its record or timer is only retried. skip skips blocking records, and skipTimer skips blocking timers. deadLetters reprocesses the stage's dead letters. keepState and discardState resume partitions whose state does not match their offset, using the changelog's state or an empty state, respectively. fromDatabase resumes a sql stage from the offsets in its restored database without applying any record twice."
                       enum:
                       - deadLetters
                       - discardState
@@ -1078,6 +1078,7 @@ spec:
                       - fromTime
                       - keepState
                       - skip
+                      - skipTimer
                       type: string
                     dryRun:
                       default: false
@@ -1123,6 +1124,32 @@ spec:
                       description: "Timestamp to rewind to with fromTime, such as 2026-03-01T00:00:00Z."
                       maxLength: 40
                       type: string
+                    timers:
+                      description: "For skipTimer, the timers to skip, at most one per partition."
+                      items:
+                        properties:
+                          id:
+                            description: "ID of the timer, as shown in the PoisonRecords condition."
+                            maxLength: 63
+                            pattern: "^[A-Za-z0-9._-]+$"
+                            type: string
+                          partition:
+                            description: Partition number.
+                            maximum: 1000000
+                            minimum: 0
+                            type: integer
+                          topic:
+                            description: An input topic of the stage.
+                            maxLength: 249
+                            pattern: "^[A-Za-z0-9._-]+$"
+                            type: string
+                        required:
+                        - id
+                        - partition
+                        - topic
+                        type: object
+                      maxItems: 1000
+                      type: array
                   required:
                   - action
                   - id
@@ -1502,6 +1529,8 @@ spec:
                           - logserver
                           - monitoring
                           - prefilter
+                          - repartition
+                          - sort
                           - sql
                           type: string
                         schemas:
@@ -1601,7 +1630,7 @@ spec:
                       minimum: 25
                       type: integer
                     statePerInput:
-                      description: "Whether a stateful custom stage is allowed to read several topics. Each topic then has its own state, also for the same key. By default, such a stage refuses to start. To share state, merge the topics in a stateless stage upstream."
+                      description: "Whether a stateful custom stage is allowed to read several topics. Each topic then has its own state, also for the same key. By default, such a stage refuses to start. To share state, merge the topics in a repartition stage upstream."
                       type: boolean
                     suspend:
                       description: "If true, stops the workers of this stage while the other stages keep running. Offsets, state and scaling settings are retained."
@@ -1784,7 +1813,7 @@ spec:
                             rule: "self.matches('^([0-9]{1,5}h([0-9]{1,5}m)?([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,5}m([0-9]{1,6}s)?([0-9]{1,9}ms)?|[0-9]{1,6}s([0-9]{1,9}ms)?|[0-9]{1,9}ms)$') && duration(self) >= duration('10s') && duration(self) <= duration('5m')"
                       type: object
                     type:
-                      description: "Stage type. logserver, collector, prefilter, inspector, detector and alerter are the built-in HAMSTRING stages. monitoring writes monitoring data to ClickHouse. sql writes records to a SQL database. custom runs your own code."
+                      description: "Stage type. logserver, collector, prefilter, inspector, detector and alerter are the built-in HAMSTRING stages. monitoring writes monitoring data to ClickHouse. sql writes records to a SQL database. repartition merges its inputs and forwards each record by key. sort puts records in timestamp order. custom runs your own code."
                       enum:
                       - alerter
                       - collector
@@ -1794,6 +1823,8 @@ spec:
                       - logserver
                       - monitoring
                       - prefilter
+                      - repartition
+                      - sort
                       - sql
                       type: string
                   required:
@@ -2125,7 +2156,7 @@ spec:
                       description: Requested action.
                       type: string
                     fingerprint:
-                      description: "A hash of the request's action, time and offsets."
+                      description: "A hash of the request's action, time, offsets and timers."
                       type: string
                     id:
                       description: ID of the request.
@@ -2157,6 +2188,9 @@ spec:
                           partition:
                             description: Partition number.
                             type: integer
+                          timer:
+                            description: "For skipTimer, the ID of the skipped timer."
+                            type: string
                           topic:
                             description: Name of the topic.
                             type: string
@@ -2188,6 +2222,22 @@ spec:
                 description: Status of each stage.
                 items:
                   properties:
+                    eventTime:
+                      description: Event time of the stage. Omitted outside a sorted chain.
+                      properties:
+                        delay:
+                          description: How far the time is behind the wall clock. Omitted if unknown.
+                          type: string
+                        lateRecords:
+                          description: Late records of a sort stage in the last ten minutes.
+                          type: integer
+                        overdueTimers:
+                          description: "Pending timers that are due in event time. At most 100,000 are counted per partition."
+                          type: integer
+                        pendingTimers:
+                          description: "Timers that are set and have not fired. Omitted if unknown, or if the stage has no timers."
+                          type: integer
+                      type: object
                     group:
                       description: Consumer group of the stage.
                       type: string

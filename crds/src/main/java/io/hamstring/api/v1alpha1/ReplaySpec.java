@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** A request to process records of one stage again, to skip one, or to decide about its state. */
+/** A request to reprocess records of one stage, skip a record or timer, or decide about state. */
 public class ReplaySpec extends ApiObject {
 
   @JsonPropertyDescription("Name of the stage.")
@@ -28,9 +28,9 @@ public class ReplaySpec extends ApiObject {
 
   @JsonPropertyDescription(
       "Action to perform. fromBeginning, fromTime and fromOffsets reset the stage's offsets,"
-          + " which duplicates outputs and clears state. If fromOffsets points to a record that"
-          + " is blocking its partition, that record is only retried. skip skips blocking"
-          + " records. deadLetters reprocesses the stage's dead letters. keepState and"
+          + " which duplicates outputs and clears state and timers. If fromOffsets points to the"
+          + " offset at which a partition is blocked, its record or timer is only retried. skip skips blocking"
+          + " records, and skipTimer skips blocking timers. deadLetters reprocesses the stage's dead letters. keepState and"
           + " discardState resume partitions whose state does not match their offset, using the"
           + " changelog's state or an empty state, respectively. fromDatabase resumes a sql stage"
           + " from the offsets in its restored database without applying any record twice.")
@@ -47,6 +47,10 @@ public class ReplaySpec extends ApiObject {
   @Size(max = 1000)
   public List<RecordPosition> offsets;
 
+  @JsonPropertyDescription("For skipTimer, the timers to skip, at most one per partition.")
+  @Size(max = 1000)
+  public List<TimerRef> timers;
+
   @JsonPropertyDescription(
       "If true, previews the result in status.replays without running the request.")
   @Default("false")
@@ -62,6 +66,8 @@ public class ReplaySpec extends ApiObject {
     FROM_OFFSETS,
     @JsonProperty("skip")
     SKIP,
+    @JsonProperty("skipTimer")
+    SKIP_TIMER,
     @JsonProperty("deadLetters")
     DEAD_LETTERS,
     @JsonProperty("keepState")
@@ -92,5 +98,27 @@ public class ReplaySpec extends ApiObject {
     @Min(0)
     @Max(1_000_000_000_000_000L)
     public Long offset;
+  }
+
+  /** A timer that blocks its partition. */
+  public static class TimerRef extends ApiObject {
+
+    @JsonPropertyDescription("An input topic of the stage.")
+    @Required
+    @Pattern(FieldFormats.TOPIC)
+    @Size(max = 249)
+    public String topic;
+
+    @JsonPropertyDescription("Partition number.")
+    @Required
+    @Min(0)
+    @Max(1_000_000)
+    public Integer partition;
+
+    @JsonPropertyDescription("ID of the timer, as shown in the PoisonRecords condition.")
+    @Required
+    @Pattern(FieldFormats.TOPIC)
+    @Size(max = 63)
+    public String id;
   }
 }

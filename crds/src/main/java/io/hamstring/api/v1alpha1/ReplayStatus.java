@@ -15,7 +15,7 @@ public class ReplayStatus extends ApiObject {
   @JsonPropertyDescription("Requested action.")
   public String action;
 
-  @JsonPropertyDescription("A hash of the request's action, time and offsets.")
+  @JsonPropertyDescription("A hash of the request's action, time, offsets and timers.")
   public String fingerprint;
 
   @JsonPropertyDescription(
@@ -76,5 +76,8 @@ public class ReplayStatus extends ApiObject {
 
     @JsonPropertyDescription("The stage's offset after the request.")
     public Long offset;
+
+    @JsonPropertyDescription("For skipTimer, the ID of the skipped timer.")
+    public String timer;
   }
 }

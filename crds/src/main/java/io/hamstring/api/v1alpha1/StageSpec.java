@@ -50,7 +50,8 @@ public class StageSpec extends ApiObject {
   @JsonPropertyDescription(
       "Stage type. logserver, collector, prefilter, inspector, detector and alerter are the"
           + " built-in HAMSTRING stages. monitoring writes monitoring data to ClickHouse. sql"
-          + " writes records to a SQL database. custom runs your own code.")
+          + " writes records to a SQL database. repartition merges its inputs and forwards each"
+          + " record by key. sort puts records in timestamp order. custom runs your own code.")
   @Required
   public StageType type;
 
@@ -160,7 +161,7 @@ public class StageSpec extends ApiObject {
   @JsonPropertyDescription(
       "Whether a stateful custom stage is allowed to read several topics. Each topic then has its"
           + " own state, also for the same key. By default, such a stage refuses to start. To share"
-          + " state, merge the topics in a stateless stage upstream.")
+          + " state, merge the topics in a repartition stage upstream.")
   public Boolean statePerInput;
 
   @JsonPropertyDescription("Retry and dead-letter policy for records that cannot be processed.")
@@ -191,6 +192,10 @@ public class StageSpec extends ApiObject {
     MONITORING,
     @JsonProperty("sql")
     SQL,
+    @JsonProperty("repartition")
+    REPARTITION,
+    @JsonProperty("sort")
+    SORT,
     @JsonProperty("custom")
     CUSTOM
   }

@@ -75,6 +75,9 @@ public class StageStatus extends ApiObject {
       "Size of each lookup table that a worker has loaded. Omitted if there are none.")
   public List<LookupTableStatus> lookupTables;
 
+  @JsonPropertyDescription("Event time of the stage. Omitted outside a sorted chain.")
+  public EventTimeStatus eventTime;
+
   @JsonPropertyDescription("Most recent worker recovery.")
   public RecoveryStatus lastRecovery;
 
@@ -101,6 +104,23 @@ public class StageStatus extends ApiObject {
 
     @JsonPropertyDescription("Memory that the table uses in each worker.")
     public Long bytes;
+  }
+
+  public static class EventTimeStatus extends ApiObject {
+
+    @JsonPropertyDescription("How far the time is behind the wall clock. Omitted if unknown.")
+    public String delay;
+
+    @JsonPropertyDescription("Late records of a sort stage in the last ten minutes.")
+    public Long lateRecords;
+
+    @JsonPropertyDescription(
+        "Timers that are set and have not fired. Omitted if unknown, or if the stage has no timers.")
+    public Long pendingTimers;
+
+    @JsonPropertyDescription(
+        "Pending timers that are due in event time. At most 100,000 are counted per partition.")
+    public Long overdueTimers;
   }
 
   public static class RecoveryStatus extends ApiObject {

@@ -59,7 +59,7 @@ class ArchitectureTest {
           .allow("names", "")
           .allow("offsets", "records")
           .allow("records")
-          .allow("report", "")
+          .allow("report", "", "records")
           .allow("settings", "", "names", "records")
           .rule();
 

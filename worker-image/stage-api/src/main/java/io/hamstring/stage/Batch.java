@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Consecutive records of one partition that are processed together.
  *
- * @param records at least one, in order
+ * @param records in order; a worker passes at least one to a stage
  * @param topicId ID of the topic, or empty if it is not known; a recreated topic has another ID
  * @param position what the group had committed when the batch was taken
  * @param mayReject whether the worker now passes each rejected record; otherwise one may block its
@@ -27,12 +27,6 @@ public record Batch(
   /** A batch of a topic whose ID is not known. */
   public Batch(Partition partition, List<? extends InputRecord> records) {
     this(partition, records, "");
-  }
-
-  public Batch {
-    if (records.isEmpty()) {
-      throw new IllegalArgumentException("a batch of " + partition + " needs at least one record");
-    }
   }
 
   public int size() {

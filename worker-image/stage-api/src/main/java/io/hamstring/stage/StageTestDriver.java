@@ -1,8 +1,13 @@
 package io.hamstring.stage;
 
 import io.hamstring.stage.internal.CallGuard;
+import io.hamstring.stage.internal.DueCall;
+import io.hamstring.stage.internal.DueProcessor;
+import io.hamstring.stage.internal.DueQueue;
 import io.hamstring.stage.internal.OutputCheck;
 import io.hamstring.stage.internal.StageInitializer;
+import io.hamstring.stage.internal.TimerRecord;
+import io.hamstring.stage.internal.TimerStore;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +38,9 @@ import java.util.stream.Stream;
  *       another thread does that after {@code process}, the next use of the driver fails.
  *   <li>Each {@link #input(String) input} has its own offsets and its own state. It fails if a
  *       stateful stage reads several topics without {@link #withStatePerInput}.
+ *   <li>It fires timers in time order between the records, and on {@link #advanceTimeTo}. It
+ *       refuses records that go back in time, because a stage with timers reads a {@code sort}
+ *       stage.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -54,6 +62,9 @@ public final class StageTestDriver<S> {
 
   /** The newest processed timestamp, less the time of the clock at that moment. */
   private long recordTimeAhead = Long.MIN_VALUE;
+
+  /** The event time of a stage with timers. All timers up to this time have fired. */
+  private long eventTime;
 
   private S state;
 
@@ -116,6 +127,17 @@ public final class StageTestDriver<S> {
   /** Starts a stage with a state store and its {@code config}. */
   public static StageTestDriver<StateSnapshot> withState(
       StatefulRecordProcessor processor, Map<String, Object> config) {
+    return ofBatches(StatefulStageProcessor.of(processor), config);
+  }
+
+  /** Starts a stage with a state store and timers. */
+  public static StageTestDriver<StateSnapshot> withTimers(TimerProcessor processor) {
+    return withTimers(processor, Map.of());
+  }
+
+  /** Starts a stage with a state store, timers and its {@code config}. */
+  public static StageTestDriver<StateSnapshot> withTimers(
+      TimerProcessor processor, Map<String, Object> config) {
     return ofBatches(StatefulStageProcessor.of(processor), config);
   }
 
@@ -209,10 +231,11 @@ public final class StageTestDriver<S> {
 
   /**
    * Creates the next record of the input partition. Key and value may be null. Its timestamp is its
-   * offset in milliseconds, plus the time of {@link #advanceClock}.
+   * offset in milliseconds, plus the time of {@link #advanceClock}. In a stage with timers, it is
+   * at least the time that the partition has reached.
    */
   public InputRecord record(String key, String value) {
-    return record(key, value, Instant.ofEpochMilli(nextOffset).plus(worker.clock));
+    return record(key, value, Instant.ofEpochMilli(nextTimestamp()));
   }
 
   /** Creates the next record with a timestamp, which decides about the expiry of state. */
@@ -255,7 +278,7 @@ public final class StageTestDriver<S> {
   }
 
   private long nextTimestamp() {
-    return nextOffset + worker.clock.toMillis();
+    return Math.max(eventTime, nextOffset + worker.clock.toMillis());
   }
 
   private InputRecord nextRecord(
@@ -267,7 +290,7 @@ public final class StageTestDriver<S> {
   /**
    * Lets time pass, for the worker and for records that are created without a timestamp. The clock
    * stands still otherwise. As in a worker, expired values become invisible, but are removed only
-   * later; see {@link #removeExpired}.
+   * later; see {@link #removeExpired}. To fire timers, use {@link #advanceTimeTo}.
    */
   public void advanceClock(Duration time) {
     if (time.isNegative()) {
@@ -275,6 +298,31 @@ public final class StageTestDriver<S> {
     }
     worker.inputs.values().forEach(input -> input.state = forBatch(input.state));
     worker.clock = worker.clock.plus(time);
+  }
+
+  /**
+   * Advances the event time of this partition without a record, and returns the outputs of the
+   * timers up to and including that time.
+   *
+   * @throws UndecidedFailureException if a timer fails; a worker would block the partition
+   */
+  public Result<S> advanceTimeTo(Instant time) throws Exception {
+    if (!hasTimers()) {
+      throw new IllegalStateException("the stage has no timers; start it with withTimers(...)");
+    }
+    long until = time.toEpochMilli();
+    requireTimeOrder("the time passed to advanceTimeTo", eventTime, until);
+    var result = commit(fireTimers(until, forBatch(state)));
+    reach(until);
+    return result;
+  }
+
+  /** The pending timers of this partition, in the order in which they fire. */
+  public List<Timer> timers() {
+    var timers = new ArrayList<Timer>();
+    TimerStore.visit(
+        store().snapshot(), timer -> timers.add(new TimerRecord(partition, "", timer)));
+    return timers;
   }
 
   /**
@@ -303,11 +351,13 @@ public final class StageTestDriver<S> {
   }
 
   /**
-   * Processes records as one batch.
+   * Processes records as one batch. The result includes the outputs of the timers up to the last
+   * record's timestamp.
    *
    * @throws ProcessorUnavailableException if the stage throws it; a worker would wait and process
    *     the same records again
-   * @throws UndecidedFailureException if the stage throws it; a worker would wait at the record
+   * @throws UndecidedFailureException if the stage throws it; a worker would wait at the record. A
+   *     failing timer throws it too.
    * @throws AssertionError if a replay gives another result, a record disappears, a result comes
    *     after its call, or a worker would refuse an output
    */
@@ -320,15 +370,93 @@ public final class StageTestDriver<S> {
       }
     }
     requireOneInputTopic(records);
-    var result = processPart(records, forBatch(state));
+    var before = forBatch(state);
+    var result =
+        commit(hasTimers() ? processWithTimers(records, before) : processPart(records, before));
+    processed.addAll(records);
+    records.forEach(record -> reach(record.timestamp()));
+    return result;
+  }
+
+  private Result<S> commit(Result<S> result) {
     worker.requireNoLostResult();
     var outputs = worker.outputCheck.routed(result.outputs());
     state = result.state();
-    processed.addAll(records);
-    for (var record : records) {
-      recordTimeAhead = Math.max(recordTimeAhead, record.timestamp() - worker.clock.toMillis());
-    }
     return new Result<>(outputs, result.recordsWithoutOutput(), result.rejectedRecords(), state);
+  }
+
+  private void reach(long time) {
+    recordTimeAhead = Math.max(recordTimeAhead, time - worker.clock.toMillis());
+    eventTime = hasTimers() ? time : 0;
+  }
+
+  private boolean hasTimers() {
+    return DueProcessor.of(processor).filter(DueProcessor::firesTimers).isPresent();
+  }
+
+  private Result<S> processWithTimers(List<InputRecord> records, S before) throws Exception {
+    long time = eventTime;
+    for (var record : records) {
+      requireTimeOrder("the timestamp of the record " + record, time, record.timestamp());
+      time = record.timestamp();
+    }
+    var all = new Result<>(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), before);
+    for (var record : records) {
+      all = append(all, fireTimers(record.timestamp(), all.state()));
+      all = append(all, processPart(List.of(record), all.state()));
+    }
+    return append(all, fireTimers(time, all.state()));
+  }
+
+  private static void requireTimeOrder(String subject, long reached, long time) {
+    if (time < reached) {
+      throw new IllegalArgumentException(
+          "%s is %s, but the stage has already reached %s; a stage with timers reads a sort stage, so pass records and times in ascending order"
+              .formatted(subject, Instant.ofEpochMilli(time), Instant.ofEpochMilli(reached)));
+    }
+  }
+
+  /** Fires the timers up to and including a time, each in a call of its own. */
+  @SuppressWarnings("unchecked")
+  private Result<S> fireTimers(long until, S before) throws Exception {
+    var call = new DueCall(partition, until, 1, Long.MAX_VALUE, () -> false);
+    var start = (S) DueQueue.at((StateSnapshot) before, until);
+    var all = new Result<>(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), start);
+    while (DueQueue.earliest((StateSnapshot) all.state()) < until) {
+      var snapshot = (StateSnapshot) all.state();
+      var result = fireFirstTimer(call, snapshot);
+      if (worker.checksRepetition) {
+        requireSameResult("timer", result, fireFirstTimer(call, snapshot));
+      }
+      all = append(all, (Result<S>) result);
+    }
+    return all;
+  }
+
+  private Result<StateSnapshot> fireFirstTimer(DueCall call, StateSnapshot before)
+      throws Exception {
+    var stage = DueProcessor.of(processor).orElseThrow();
+    var none = new Batch(partition, List.of());
+    try {
+      return call(none, () -> new PartialResult<>(stage.processDue(call, before), 0, null))
+          .result();
+    } catch (ProcessorUnavailableException | InterruptedException unavailable) {
+      throw unavailable;
+    } catch (Exception failure) {
+      throw new UndecidedFailureException(
+          "the %s failed, so a worker would block the partition: %s"
+              .formatted(TimerStore.first(before).orElseThrow(), failure),
+          failure);
+    }
+  }
+
+  /** Adds to the modifiable lists of {@code all}. */
+  private Result<S> append(Result<S> all, Result<S> more) {
+    all.outputs().addAll(more.outputs());
+    all.recordsWithoutOutput().addAll(more.recordsWithoutOutput());
+    all.rejectedRecords().addAll(more.rejectedRecords());
+    return new Result<>(
+        all.outputs(), all.recordsWithoutOutput(), all.rejectedRecords(), more.state());
   }
 
   private void requireOneInputTopic(List<InputRecord> records) {
@@ -338,7 +466,7 @@ public final class StageTestDriver<S> {
     records.forEach(record -> record.firstTopic().ifPresent(worker.inputTopics::add));
     if (worker.inputTopics.size() > 1) {
       throw new AssertionError(
-          "the stateful stage reads the topics %s, which do not share their state, so a worker would refuse to start; merge them in a stateless stage upstream. If separate state is intended, set statePerInput for the stage and call withStatePerInput()"
+          "the stateful stage reads the topics %s, which do not share their state, so a worker would refuse to start; merge them upstream in a stage of type repartition. If separate state is intended, set statePerInput for the stage and call withStatePerInput()"
               .formatted(String.join(", ", worker.inputTopics)));
     }
   }
@@ -405,7 +533,7 @@ public final class StageTestDriver<S> {
     return rest.isEmpty() ? result : joined(result, inHalves(rest, result.state()));
   }
 
-  private PartialResult<S> call(Batch batch, Callable<PartialResult<S>> code) throws Exception {
+  private <T> PartialResult<T> call(Batch batch, Callable<PartialResult<T>> code) throws Exception {
     return worker.guard.run(batch, () -> false, code);
   }
 
@@ -414,16 +542,20 @@ public final class StageTestDriver<S> {
     if (!worker.checksRepetition) {
       return;
     }
-    var first = describe(result);
     var repeated =
         call(
             batch, () -> new PartialResult<>(processor.process(batch, before), batch.size(), null));
+    requireSameResult("batch", result, repeated.result());
+  }
+
+  private void requireSameResult(String subject, Result<?> result, Result<?> repeated) {
     worker.requireNoLostResult();
-    var second = describe(repeated.result());
+    var first = describe(result);
+    var second = describe(repeated);
     if (!first.equals(second)) {
       throw new AssertionError(
-          "processing the same batch again gives another result; first: %s, then: %s. If the stage reads a clock or generates random values, use record.timestamp() or record.uniqueId() instead, or disable this check with withoutRepetition()"
-              .formatted(first, second));
+          "processing the same %s again gives another result; first: %s, then: %s. If the stage reads a clock or generates random values, use record.timestamp() or record.uniqueId() instead, or disable this check with withoutRepetition()"
+              .formatted(subject, first, second));
     }
   }
 

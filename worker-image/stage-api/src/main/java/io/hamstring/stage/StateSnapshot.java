@@ -1,5 +1,6 @@
 package io.hamstring.stage;
 
+import io.hamstring.stage.internal.DueQueue;
 import io.hamstring.stage.internal.RestorableState;
 import io.hamstring.stage.internal.StageCall;
 import io.hamstring.stage.internal.StateLoader;
@@ -25,8 +26,8 @@ public final class StateSnapshot extends RestorableState {
   public static final StateSnapshot EMPTY =
       new StateSnapshot(
           ImmutableTree.EMPTY,
-          new Totals(0, 0, 0, 0, 0, 0, 0),
-          new Limits(Long.MAX_VALUE, Integer.MAX_VALUE),
+          new Totals(0, 0, 0, 0, 0, 0, 0, 0),
+          new Limits(Long.MAX_VALUE, Integer.MAX_VALUE, DueQueue.NO_TIME),
           StateExpiry.restored(null),
           0,
           null);
@@ -42,12 +43,15 @@ public final class StateSnapshot extends RestorableState {
    */
   private final PendingTombstones pending;
 
-  private record Limits(long storeBytes, int recordBytes) {}
+  /** What the worker sets for each call. */
+  private record Limits(long storeBytes, int recordBytes, long clock) {}
 
   /**
    * Aggregate statistics for a store.
    *
-   * @param entries the number of keys written by the stage
+   * @param entries the number of keys written by the stage, of its timers, and of records that a
+   *     sort has buffered
+   * @param timers the number of pending timers
    * @param bytes the size of the entries in the unit of {@link StateStore#bytes}
    * @param memory the heap that the store uses
    * @param checksum a checksum that is equal for stores with the same content
@@ -58,6 +62,7 @@ public final class StateSnapshot extends RestorableState {
    */
   public record Totals(
       int entries,
+      int timers,
       long bytes,
       long memory,
       long checksum,
@@ -77,6 +82,7 @@ public final class StateSnapshot extends RestorableState {
       long size = entry.bytes();
       return new Totals(
           entries + (entry.isOfStage() ? sign : 0),
+          timers + (entry.isTimer() ? sign : 0),
           bytes + sign * size,
           memory + sign * entry.memory(),
           checksum + sign * entry.checksum(),
@@ -88,6 +94,7 @@ public final class StateSnapshot extends RestorableState {
     private Totals minus(PendingTombstones part) {
       return new Totals(
           entries - part.count(),
+          timers,
           bytes,
           memory - part.keys().length,
           checksum - part.checksum(),
@@ -98,12 +105,13 @@ public final class StateSnapshot extends RestorableState {
 
     private Totals withSize(long otherBytes, long otherMemory) {
       return new Totals(
-          entries, otherBytes, otherMemory, checksum, changedBytes, writes, evictions);
+          entries, timers, otherBytes, otherMemory, checksum, changedBytes, writes, evictions);
     }
 
     private Totals counting(int moreWrites, int moreEvictions) {
       return new Totals(
           entries,
+          timers,
           bytes,
           memory,
           checksum,
@@ -159,6 +167,18 @@ public final class StateSnapshot extends RestorableState {
    */
   @Override
   protected StateSnapshot merged(List<StateEntry> changes) {
+    var merged = changed(changes, 0);
+    // Packing has advanced the times beyond those that the changelog contains.
+    return hasPackedEntries()
+        ? merged
+        : merged.with(StateExpiry.restored(merged.find(StateExpiry.TIMES_KEY)));
+  }
+
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected StateSnapshot changed(List<StateEntry> changes, int leaves) {
     var replaced = new ArrayList<StateEntry>();
     var merged = tree.merged(changes, replaced::add);
     var sum = totals;
@@ -168,10 +188,7 @@ public final class StateSnapshot extends RestorableState {
     for (var entry : changes) {
       sum = sum.plus(entry, 1);
     }
-    // Packing has advanced the times beyond those that the changelog contains.
-    var times =
-        hasPackedEntries() ? expiry : StateExpiry.restored(merged.find(StateExpiry.TIMES_KEY));
-    return new StateSnapshot(merged, sum, limits, times, lateEvents, pending);
+    return with(merged, sum.counting(leaves, 0));
   }
 
   /**
@@ -313,12 +330,20 @@ public final class StateSnapshot extends RestorableState {
 
   /** Returns a copy whose store is limited to {@code bytes} of memory. */
   public StateSnapshot limitedTo(long bytes) {
-    return with(new Limits(bytes, limits.recordBytes));
+    return with(new Limits(bytes, limits.recordBytes, limits.clock));
+  }
+
+  /**
+   * Returns a copy whose limit is at least its current memory. Setting a timer again removes an
+   * entry and adds another, which must succeed in a store that already exceeds its limit.
+   */
+  public StateSnapshot withRoomForItsSize() {
+    return excess() > 0 ? limitedTo(totals.memory) : this;
   }
 
   /** Returns a copy whose changelog records are limited to {@code bytes}. */
   public StateSnapshot withRecordLimit(int bytes) {
-    return with(new Limits(limits.storeBytes, bytes));
+    return with(new Limits(limits.storeBytes, bytes, limits.clock));
   }
 
   /** Returns a copy at the given time on the worker's monotonic clock. */
@@ -342,9 +367,41 @@ public final class StateSnapshot extends RestorableState {
     return totals.memory - limits.storeBytes;
   }
 
-  /** The maximum combined size of a key and its value, in bytes. */
-  int maxEntryBytes() {
-    return limits.recordBytes - RECORD_OVERHEAD;
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected void requireFits(long bytes) {
+    int limit = limits.recordBytes - RECORD_OVERHEAD;
+    if (bytes > limit) {
+      throw new StateValueTooLargeException(bytes, limit);
+    }
+  }
+
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected void requireRoom() {
+    if (excess() > 0) {
+      throw new StateLimitException();
+    }
+  }
+
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected long clock() {
+    return limits.clock;
+  }
+
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected StateSnapshot withClock(long time) {
+    return with(new Limits(limits.storeBytes, limits.recordBytes, time));
   }
 
   StateExpiry expiry() {
@@ -389,7 +446,11 @@ public final class StateSnapshot extends RestorableState {
     return new StateSnapshot(tree, totals, other, expiry, lateEvents, pending);
   }
 
-  StateSnapshot withLate(int events) {
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected StateSnapshot withLate(int events) {
     return new StateSnapshot(tree, totals, limits, expiry, lateEvents + events, pending);
   }
 

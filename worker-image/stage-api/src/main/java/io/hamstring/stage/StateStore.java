@@ -2,6 +2,7 @@ package io.hamstring.stage;
 
 import io.hamstring.stage.internal.StageCall;
 import io.hamstring.stage.internal.Utf8;
+import io.hamstring.stage.internal.WritableState;
 import io.hamstring.stage.internal.storage.StateEntry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.function.BiConsumer;
  * that received it. Modifying it later is an error, like a late send to a {@link RecordOutput}. Not
  * thread-safe.
  */
-public final class StateStore {
+public final class StateStore extends WritableState {
 
   private final StageCall call;
   private StateSnapshot content;
@@ -155,10 +156,7 @@ public final class StateStore {
   }
 
   public void delete(byte[] key) {
-    var stored = StateEntry.keyOfStage(key);
-    if (call.accepts(StageCall.CHANGE_STATE)) {
-      content = content.without(stored);
-    }
+    remove(StateEntry.keyOfStage(key));
   }
 
   public void delete(String key) {
@@ -202,13 +200,13 @@ public final class StateStore {
    * timing varies between workers, so results must not depend on this number if values expire.
    */
   public int size() {
-    return content.totals().entries();
+    return content.totals().entries() - content.totals().timers();
   }
 
   /**
    * Returns the size of the keys and values, plus 138 bytes per entry, covering the same keys as
-   * {@link #size}. The number is the same in every release, so a stage can use it to limit its
-   * state. The store uses less memory than that.
+   * {@link #size} and two entries per timer. The number is the same in every release, so a stage
+   * can use it to limit its state. The store uses less memory than that.
    */
   public long bytes() {
     return content.totals().bytes();
@@ -254,14 +252,41 @@ public final class StateStore {
 
   private byte[] checkedKey(byte[] key, byte[] value) {
     var stored = StateEntry.keyOfStage(key);
-    long bytes = (long) key.length + value.length;
-    if (bytes > content.maxEntryBytes()) {
-      throw new StateValueTooLargeException(bytes, content.maxEntryBytes());
-    }
+    content.requireFits((long) key.length + value.length);
     return stored;
   }
 
-  private void write(StateEntry entry) {
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected StateSnapshot content() {
+    return content;
+  }
+
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected InputRecord current() {
+    return current;
+  }
+
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected void remove(byte[] key) {
+    if (call.accepts(StageCall.CHANGE_STATE)) {
+      content = content.without(key);
+    }
+  }
+
+  /**
+   * @hidden used by the worker
+   */
+  @Override
+  protected void write(StateEntry entry) {
     if (!call.accepts(StageCall.CHANGE_STATE)) {
       return;
     }

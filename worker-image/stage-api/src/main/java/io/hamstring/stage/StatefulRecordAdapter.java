@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Passes the records of a batch to a {@link StatefulRecordProcessor}. */
-final class StatefulRecordAdapter implements StatefulStageProcessor, StageInitializer.Adapter {
+sealed class StatefulRecordAdapter implements StatefulStageProcessor, StageInitializer.Adapter
+    permits TimerAdapter {
 
   private final StatefulRecordProcessor processor;
   private List<String> outputTopics = List.of();
@@ -29,7 +30,7 @@ final class StatefulRecordAdapter implements StatefulStageProcessor, StageInitia
 
   @Override
   public Result<Void> process(Batch batch, StateStore store) throws Exception {
-    return processEach(batch, store, () -> false).orThrow();
+    return processEach(batch, store, () -> false).checkedFor(batch).orThrow();
   }
 
   @Override
@@ -50,8 +51,7 @@ final class StatefulRecordAdapter implements StatefulStageProcessor, StageInitia
         partial.failure());
   }
 
-  private PartialResult<Void> processEach(
-      Batch batch, StateStore store, BooleanSupplier shouldStop) {
+  PartialResult<Void> processEach(Batch batch, StateStore store, BooleanSupplier shouldStop) {
     return RecordOutput.processEach(
         batch,
         outputTopics,

@@ -17,6 +17,11 @@ public interface StatefulStageProcessor extends StageProcessor<StateSnapshot> {
     return new StatefulRecordAdapter(processor);
   }
 
+  /** Returns a stage that passes each record and each due timer to {@code processor}. */
+  static StatefulStageProcessor of(TimerProcessor processor) {
+    return new TimerAdapter(processor);
+  }
+
   /**
    * Processes a batch. If this method throws an exception, its state changes are rolled back. The
    * store cannot tell which record caused a change, so use {@link StateStore#rollBackTo} for a

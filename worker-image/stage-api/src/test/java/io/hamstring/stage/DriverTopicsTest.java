@@ -98,7 +98,7 @@ class DriverTopicsTest {
 
     assertThatThrownBy(() -> driver.input("refunds").process("d"))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("payments, refunds", "stateless stage", "withStatePerInput()");
+        .hasMessageContainingAll("payments, refunds", "type repartition", "withStatePerInput()");
   }
 
   @Test

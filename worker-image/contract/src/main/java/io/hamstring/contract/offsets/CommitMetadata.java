@@ -1,5 +1,7 @@
 package io.hamstring.contract.offsets;
 
+import java.util.OptionalLong;
+
 /**
  * What an offset's metadata says about where the offset was committed, and about the replay
  * requests applied to it. Kafka's tools erase the metadata when they reset an offset, and
@@ -9,6 +11,7 @@ package io.hamstring.contract.offsets;
  * @param topicId the ID of the topic for which a worker committed the offset, or empty
  * @param request the ID of the latest request in {@code spec.replays}, or empty
  * @param rewind the number of the partition's latest rewind, or 0
+ * @param time the published event time; see {@link TimeMark}
  */
 public record CommitMetadata(
     String clusterId,
@@ -16,9 +19,11 @@ public record CommitMetadata(
     String request,
     long rewind,
     boolean hasStore,
-    boolean hasLookBack) {
+    boolean hasLookBack,
+    OptionalLong time) {
 
-  public static final CommitMetadata NONE = new CommitMetadata("", "", "", 0, false, false);
+  public static final CommitMetadata NONE =
+      new CommitMetadata("", "", "", 0, false, false, OptionalLong.empty());
 
   /** Parses offset metadata, ignoring any text written by other applications. */
   public static CommitMetadata parse(String metadata) {
@@ -29,7 +34,8 @@ public record CommitMetadata(
         fields.text(MetadataKey.REQUEST),
         ReplayMetadata.rewindIn(fields).map(ReplayMetadata.Rewind::number).orElse(0L),
         fields.has(MetadataKey.STATE),
-        fields.has(MetadataKey.REPLAY_LIMITS));
+        fields.has(MetadataKey.REPLAY_LIMITS),
+        TimeMark.in(metadata));
   }
 
   /**

@@ -12,6 +12,8 @@ import java.util.List;
  * @param isAttempting whether the current owner is processing the suspected record in isolation
  * @param recordOffset the offset of the suspected record, or -1
  * @param triedBy the program versions that have attempted the suspected record
+ * @param timer the ID of a suspected timer, or empty. The attempts then belong to that timer, and
+ *     {@code recordOffset} is -1.
  */
 public record CrashMark(
     String owner,
@@ -19,13 +21,14 @@ public record CrashMark(
     int failedAttempts,
     boolean isAttempting,
     long recordOffset,
-    List<String> triedBy) {
+    List<String> triedBy,
+    String timer) {
 
   public static final CrashMark NONE = new CrashMark("", 0, 0, false, -1);
 
-  /** Creates a mark with an empty {@code triedBy} list. */
+  /** Creates a mark with an empty {@code triedBy} list and without a timer. */
   public CrashMark(
       String owner, int crashes, int failedAttempts, boolean isAttempting, long recordOffset) {
-    this(owner, crashes, failedAttempts, isAttempting, recordOffset, List.of());
+    this(owner, crashes, failedAttempts, isAttempting, recordOffset, List.of(), "");
   }
 }

@@ -37,6 +37,7 @@ enum MetadataKey {
   CRASHES("crashes", RETRY),
   LEGACY_CRASHES("starts", RETRY),
   RECORD("record", RETRY),
+  TIMER("timer", RETRY),
   TRIED("tried", RETRY),
   FAILED("failed"),
   LEGACY_FAILED("attempt"),
@@ -60,6 +61,12 @@ enum MetadataKey {
   COPY("copy", RETRY, SKIP),
   DECISION("decision", RETRY, SKIP),
 
+  /**
+   * The key of {@link TimeMark}. Moving the offset forward leaves it true. Moving the offset back
+   * drops it, so that the time is derived again from the records.
+   */
+  TIME("time", RETRY, SKIP, MOVE),
+
   /** The {@link KeyFormatMark}. A rewind drops it, so that the output can be written anew. */
   KEY_FORMATS("keys", COMMIT, RETRY, SKIP, MOVE, RESUME),
 
@@ -76,7 +83,9 @@ enum MetadataKey {
    * The worker version that wrote state during its canary trial. The {@code request} prefix makes
    * workers of earlier releases preserve the key.
    */
-  UNPROVEN_WRITER("request-unproven", COMMIT, RETRY, SKIP, RESUME);
+  UNPROVEN_WRITER("request-unproven", COMMIT, RETRY, SKIP, RESUME),
+  /** The ID of the timer to skip. A worker removes the key when it commits its next batch. */
+  SKIPPED_TIMER("request-timer", COMMIT, RETRY);
 
   private static final Map<String, MetadataKey> BY_TEXT =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(MetadataKey::text, key -> key));

@@ -63,7 +63,8 @@ public record OffsetMetadata(
             fields.has(MetadataKey.FAILED) ? MetadataKey.FAILED : MetadataKey.LEGACY_FAILED),
         fields.has(MetadataKey.ATTEMPTING),
         fields.has(MetadataKey.RECORD) ? fields.number(MetadataKey.RECORD).orElse(0L) : -1,
-        fields.get(MetadataKey.TRIED).map(tried -> List.of(tried.split(","))).orElse(List.of()));
+        fields.get(MetadataKey.TRIED).map(tried -> List.of(tried.split(","))).orElse(List.of()),
+        fields.text(MetadataKey.TIMER));
   }
 
   private static int count(MetadataFields fields, MetadataKey key) {
@@ -83,6 +84,7 @@ public record OffsetMetadata(
             .putUnlessZero(MetadataKey.FAILED, crashMark.failedAttempts())
             .putUnlessZero(MetadataKey.ATTEMPTING, crashMark.isAttempting() ? 1 : 0)
             .putUnlessEmpty(MetadataKey.RECORD, record < 0 ? "" : Long.toString(record))
+            .putUnlessEmpty(MetadataKey.TIMER, crashMark.timer())
             .putUnlessEmpty(MetadataKey.TRIED, String.join(",", crashMark.triedBy()));
     long first = deliveries.first();
     if (first != Deliveries.NOT_BEGUN) {
@@ -169,6 +171,31 @@ public record OffsetMetadata(
         crashMark,
         offset + 1,
         requests,
+        deliveries,
+        series);
+  }
+
+  /** The ID of the timer that a replay request skips, or empty. */
+  public String skippedTimer() {
+    return requests.contains(MetadataKey.SKIPPED_TIMER.text())
+        ? MetadataFields.parse(requests).text(MetadataKey.SKIPPED_TIMER)
+        : "";
+  }
+
+  /** Drops the request to skip a timer, so that it cannot apply to a later timer with that ID. */
+  public OffsetMetadata withoutSkippedTimer() {
+    if (skippedTimer().isEmpty()) {
+      return this;
+    }
+    var rest = MetadataFields.parse(requests);
+    rest.remove(MetadataKey.SKIPPED_TIMER);
+    return new OffsetMetadata(
+        clusterId,
+        topicId,
+        initialPartitionCount,
+        crashMark,
+        lookBackFrom,
+        rest.encoded(),
         deliveries,
         series);
   }

@@ -125,6 +125,16 @@ public final class ReplayMetadata {
   }
 
   /**
+   * Returns the metadata to commit for the replay request {@code id}, which skips a timer without
+   * moving the offset. The next owner removes the timer with the ID {@code timer} instead of firing
+   * it, provided that it is the partition's first timer.
+   */
+  public static String timerSkipped(String metadata, String id, String timer) {
+    return encode(
+        parse(metadata).after(OffsetChange.RETRY).put(MetadataKey.SKIPPED_TIMER, timer), id);
+  }
+
+  /**
    * Returns the metadata to commit for the replay request {@code id}, which keeps or discards the
    * partition's state without moving the offset. Such a request is for state that does not match
    * the offset, or that a new version wrote during its canary trial.

@@ -11,6 +11,9 @@ import java.util.Objects;
  */
 public record AuditRecord(String stage, String sources, Outcome outcome, String rule) {
 
+  /** The rule of a record that a sort has rejected because it was late. */
+  public static final String LATE = "late";
+
   public AuditRecord {
     Objects.requireNonNull(outcome, "disposition");
   }

@@ -76,6 +76,23 @@ public enum ProblemCode {
    * record is not given up, because that state may be the cause.
    */
   UNPROVEN_STATE(WaitReason.POISON_RECORD, FAILS_TRIAL),
+  /**
+   * A buffered record that is due cannot be written. It is retried and never discarded, and
+   * skipping input does not help.
+   */
+  DUE_WORK_FAILED(WaitReason.POISON_RECORD, FAILS_TRIAL),
+  /**
+   * A timer fails, times out or crashes the worker, or Kafka refuses its output. It is never
+   * discarded automatically, and skipping input does not help; see {@link BlockedTimer}.
+   */
+  TIMER_FAILED(WaitReason.POISON_RECORD, FAILS_TRIAL),
+  /** The partition's store contains timers, and this version of the stage cannot fire them. */
+  TIMERS_UNSUPPORTED(WaitReason.POISON_RECORD, FAILS_TRIAL, REQUIRES_EDIT),
+  /**
+   * The next record of a stage with timers is older than the partition's time, because its {@code
+   * sort} stage was rewound. A user must move the stage's offset, whichever version runs.
+   */
+  TIME_WENT_BACK(WaitReason.LEADER),
   /** The changelog of the partition's state cannot be read or written. */
   STATE_CHANGELOG(WaitReason.LEADER),
   /** The restore of the partition's state is making progress, but is slow. */
@@ -143,6 +160,10 @@ public enum ProblemCode {
   /** The input topic has more partitions than the state is valid for. */
   PARTITIONS_ADDED,
 
+  // Specific codes of a state that does not fit into memory.
+  /** The buffer of a {@code sort} stage is full. */
+  SORT_BUFFER_FULL,
+
   // Specific codes of rejected settings.
   /**
    * The address leads to another Kafka cluster, in which an input partition has records but no
@@ -158,6 +179,8 @@ public enum ProblemCode {
   SIDECAR_SETTING(REQUIRES_EDIT),
   /** The sidecar cannot import a module. */
   MISSING_MODULE(REQUIRES_EDIT),
+  /** The stage has timers, and an input topic is not the output of a {@code sort} stage. */
+  UNSORTED_INPUT(REQUIRES_EDIT),
   WEBHOOK_UNAVAILABLE,
   CLICKHOUSE_UNREACHABLE,
   CLICKHOUSE_REFUSED,

@@ -9,29 +9,21 @@ import java.time.Duration;
  */
 public enum Verdict {
   /** The proven workers have not reached the record yet, or do not respond. */
-  PENDING(false, false),
+  PENDING,
   /**
    * The proven workers committed past the record, and none of them discarded a record, failed or
    * exited meanwhile.
    */
-  CONFIRMED(false, true),
+  CONFIRMED,
   /** The proven workers also discarded records, so the record may be bad. */
-  EXCUSED(true, false),
+  EXCUSED,
   /** The proven workers also failed, or one of them exited and may have discarded the record. */
-  INCONCLUSIVE(false, false),
+  INCONCLUSIVE,
   /**
    * The proven workers are gone or keep failing. Waiting for them to process the record would block
    * the rollout of a fix.
    */
-  UNAVAILABLE(true, false);
-
-  private final boolean keepsTolerance;
-  private final boolean counts;
-
-  Verdict(boolean keepsTolerance, boolean counts) {
-    this.keepsTolerance = keepsTolerance;
-    this.counts = counts;
-  }
+  UNAVAILABLE;
 
   /**
    * The failure tolerance of the repeated trial. After {@link #EXCUSED} and {@link #UNAVAILABLE},
@@ -39,7 +31,7 @@ public enum Verdict {
    * tolerated.
    */
   public Tolerance tolerance(Tolerance usual) {
-    return keepsTolerance ? usual : new Tolerance.None();
+    return this == EXCUSED || this == UNAVAILABLE ? usual : new Tolerance.None();
   }
 
   /**
@@ -55,6 +47,6 @@ public enum Verdict {
    * final, and the operator then stops retrying that version.
    */
   public boolean counts() {
-    return counts;
+    return this == CONFIRMED;
   }
 }

@@ -11,8 +11,8 @@ import java.util.Map;
  * @param registry null if the stage uses none
  * @param readsKeys whether the keys of all inputs are in that format
  * @param readsValues whether the values of all inputs are in that format
- * @param tableTopics the output topics that lookup tables read, whose keys are written as the stage
- *     passes them
+ * @param tableTopics the output topics whose keys are written as the stage passes them: those that
+ *     lookup tables read, and all outputs of a {@code repartition} stage
  */
 public record FormatSettings(
     Registry registry,

@@ -97,7 +97,7 @@ public record WorkerSettings(
   }
 
   public WorkerSettings withStandbyStart(boolean asStandby) {
-    return with(stage.with(stage.inputs, stage.group, asStandby), kafka);
+    return with(stage.with(stage.inputs, stage.group, asStandby, stage.newGroupCheck), kafka);
   }
 
   public WorkerSettings with(Stage otherStage) {
@@ -105,7 +105,7 @@ public record WorkerSettings(
   }
 
   public WorkerSettings withInputs(List<String> topics) {
-    return with(stage.with(topics, stage.group, stage.startsAsStandby), kafka);
+    return with(stage.with(topics, stage.group, stage.startsAsStandby, stage.newGroupCheck), kafka);
   }
 
   /** Reads only new records, in another group. */
@@ -118,7 +118,7 @@ public record WorkerSettings(
             kafka.security,
             kafka.consumerConfig,
             kafka.producerConfig);
-    return with(stage.with(stage.inputs, group, false), latest);
+    return with(stage.with(stage.inputs, group, false, stage.newGroupCheck), latest);
   }
 
   private WorkerSettings with(Stage otherStage, Kafka otherKafka) {
@@ -214,7 +214,8 @@ public record WorkerSettings(
       lookupTables = List.copyOf(lookupTables);
     }
 
-    private Stage with(List<String> otherInputs, String otherGroup, boolean asStandby) {
+    private Stage with(
+        List<String> otherInputs, String otherGroup, boolean asStandby, NewGroupCheck check) {
       return new Stage(
           name,
           type,
@@ -234,31 +235,12 @@ public record WorkerSettings(
           statePerInput,
           formats,
           lookupTables,
-          newGroupCheck);
+          check);
     }
 
     /** Returns a copy with this check, or without one for null. */
     public Stage withNewGroupCheck(NewGroupCheck check) {
-      return new Stage(
-          name,
-          type,
-          topicName,
-          group,
-          inputs,
-          outputs,
-          className,
-          concurrency,
-          onPoison,
-          config,
-          startsAsStandby,
-          recordLimits,
-          oldestFirst,
-          onStateMismatch,
-          stateMemory,
-          statePerInput,
-          formats,
-          lookupTables,
-          check);
+      return with(inputs, group, startsAsStandby, check);
     }
 
     public Stage withRecordLimits(RecordLimits limits) {

@@ -31,6 +31,18 @@ class ReplayMetadataTest {
   }
 
   @Test
+  void skippingATimerKeepsTheStateUntilAWorkerOrAMoveDropsTheRequest() {
+    var metadata = ReplayMetadata.timerSkipped(BEFORE, "r", "5-ab");
+    var ofWorker = OffsetMetadata.parse(OffsetMetadata.parse(metadata).encoded());
+
+    assertThat(FoundState.of(7, metadata).mark()).contains(new StateMark(7, 0xab));
+    assertThat(ofWorker.skippedTimer()).isEqualTo("5-ab");
+    assertThat(ofWorker.crashMark().failedAttempts()).isZero();
+    assertThat(ofWorker.withoutSkippedTimer().requests()).isEqualTo("request=r");
+    assertThat(ReplayMetadata.moved(metadata, "s", 9)).doesNotContain("5-ab");
+  }
+
+  @Test
   void rewindClearsTheState() {
     var metadata = ReplayMetadata.moved(BEFORE, "r", 7);
 

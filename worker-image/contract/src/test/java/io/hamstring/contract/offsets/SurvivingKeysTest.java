@@ -17,7 +17,8 @@ class SurvivingKeysTest {
           + " first=5 delivered=7 consecutive=1 limited=a:3";
   private static final String KEPT = " request-future=x request=r requests=h";
   private static final String REQUESTS = KEPT + " request-rewind=4:1 request-unproven=b:a";
-  private static final String MARKS = " state=1:7:ab copy=id:9 decision=keep:7 replay=0,1 other=y";
+  private static final String MARKS =
+      " state=1:7:ab copy=id:9 decision=keep:7 replay=0,1 time=9 other=y";
   private static final String ALL = OF_WORKER + " starts=2 attempt=2" + REQUESTS + MARKS;
 
   @Test
@@ -35,14 +36,15 @@ class SurvivingKeysTest {
   void skip() {
     assertThat(ReplayMetadata.skipped(ALL, "r", 7, 8))
         .isEqualTo(
-            "%s first=5 delivered=7%s from=8 state=1:8:ab copy=id:9 decision=keep:8",
+            "%s first=5 delivered=7%s time=9 from=8 state=1:8:ab copy=id:9 decision=keep:8",
             TOPIC, REQUESTS);
   }
 
   @Test
   void move() {
     assertThat(ReplayMetadata.moved(ALL, "r", 9))
-        .isEqualTo("%s first=5 delivered=7%s request-rewind=4:1 decision=discard:9", TOPIC, KEPT);
+        .isEqualTo(
+            "%s first=5 delivered=7%s request-rewind=4:1 time=9 decision=discard:9", TOPIC, KEPT);
   }
 
   @Test

@@ -258,8 +258,8 @@ class WorkerConfigFormatTest {
           pipeline.shutdown, 30, 'is not a valid duration; use a number with a unit, such as 50ms, 30s, 5m or 1h30m'
           pipeline.audit.record_ids, yes, 'must be true or false, was ''yes'''
           pipeline.stage.name, '', is required
-          pipeline.stage.type, '', 'must be one of logserver, collector, prefilter, inspector, detector, alerter, monitoring, sql, custom, was '''''
-          pipeline.stage.type, sink, 'must be one of logserver, collector, prefilter, inspector, detector, alerter, monitoring, sql, custom, was ''sink'''
+          pipeline.stage.type, '', 'must be one of logserver, collector, prefilter, inspector, detector, alerter, monitoring, sql, repartition, sort, custom, was '''''
+          pipeline.stage.type, sink, 'must be one of logserver, collector, prefilter, inspector, detector, alerter, monitoring, sql, repartition, sort, custom, was ''sink'''
           pipeline.stage.group, '', is required
           pipeline.stage.inputs, t, must be a list
           pipeline.stage.concurrency, 0, 'must be a whole number from 1 to 1024, was ''0'''
@@ -328,7 +328,7 @@ class WorkerConfigFormatTest {
         .containsExactly(
             "pipeline.stage.outputs[1].topic: is required",
             "pipeline.stage.outputs[1].to: must be one of logserver, collector, prefilter,"
-                + " inspector, detector, alerter, monitoring, sql, custom, was 'sink'");
+                + " inspector, detector, alerter, monitoring, sql, repartition, sort, custom, was 'sink'");
   }
 
   @Test

@@ -117,7 +117,7 @@ public final class StageCall {
   private void reportLoss(String action) {
     var message = guard.reportLoss(action, partition);
     if (current() == NONE) {
-      throw new IllegalStateException(message);
+      throw new LostResultException(message);
     }
   }
 }

@@ -25,8 +25,10 @@ public final class LookupTableStore {
   /** What readers see; null while the table is not loaded. */
   private volatile ImmutableTree published;
 
-  /** Increases after each change that readers can see. */
-  private volatile long version;
+  /** Replaced after each change that readers can see, so that its rows are already visible. */
+  private volatile ChangedKeys changes = new ChangedKeys(0);
+
+  private volatile boolean logsKeys;
 
   private ImmutableTree tree = ImmutableTree.EMPTY;
   private OutrankedRows outranked = OutrankedRows.NONE;
@@ -50,17 +52,24 @@ public final class LookupTableStore {
   /** Makes the table readable. Each later change is visible immediately. */
   public void finishLoad() {
     forgetDeletions();
-    publish();
+    publish(null);
   }
 
-  private void publish() {
+  /** Publishes the tree after a change of one row, or with null after a load. */
+  private void publish(StateEntry row) {
+    var log = changes;
     published = tree;
-    version++;
+    changes = logsKeys && row != null ? log.with(row.key()) : new ChangedKeys(log.version() + 1);
   }
 
-  /** A number that is higher after each change of the table. */
-  public static long versionOf(TableView table) {
-    return table.store.version;
+  /** Makes {@link #changesOf} include the keys of all later changes. */
+  public static void logKeysOf(TableView table) {
+    table.store.logsKeys = true;
+  }
+
+  /** The table's current version, and the changes that have led to it. */
+  public static ChangedKeys changesOf(TableView table) {
+    return table.store.changes;
   }
 
   public boolean isLoaded() {
@@ -119,7 +128,7 @@ public final class LookupTableStore {
     outranked = ranking.outranked();
     tree = tree.with(entry);
     if (isLoaded()) {
-      publish();
+      publish(row);
     }
     return true;
   }

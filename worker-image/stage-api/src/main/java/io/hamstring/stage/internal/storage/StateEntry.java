@@ -32,6 +32,12 @@ public final class StateEntry {
   /** The first byte of every key that the stage writes, as opposed to the store's internal keys. */
   static final byte OF_STAGE = 'k';
 
+  /** The first byte of the key of an entry that falls due with event time. */
+  public static final byte DUE = 'd';
+
+  /** The first byte of the key under which a timer is found by its key and name. */
+  public static final byte TIMER = 'n';
+
   public static final long NEVER = Long.MAX_VALUE;
 
   private static final byte VERSION = 1;
@@ -155,8 +161,14 @@ public final class StateEntry {
     return hasKnownFormat() ? HEADER : 0;
   }
 
+  /** Whether the entry is a key or due work of the stage, and not the store's own bookkeeping. */
   public boolean isOfStage() {
-    return keyLength() > 0 && leaf[keyStart] == OF_STAGE;
+    return keyLength() > 0 && (leaf[keyStart] == OF_STAGE || leaf[keyStart] == DUE);
+  }
+
+  /** Whether the entry is the one by which a timer is found. Each timer has a due entry too. */
+  public boolean isTimer() {
+    return keyLength() > 0 && leaf[keyStart] == TIMER && hasKnownFormat();
   }
 
   public byte[] key() {
