@@ -20,6 +20,8 @@
     <module>crds</module>
     <module>worker-image/contract</module>
     <module>worker-image/stage-api</module>
+    <module>worker-image/stage-support</module>
+    <module>worker-image/time-stages</module>
     <module>worker-image/recovery</module>
     <module>worker-image/broker</module>
     <module>worker-image/test-fixtures</module>
@@ -28,7 +30,6 @@
     <module>worker-image/older-brokers/4.0</module>
     <module>worker-image/kafka</module>
     <module>worker-image/aws-login</module>
-    <module>worker-image/stage-support</module>
     <module>worker-image/dns-traffic</module>
     <module>worker-image/dns-stages</module>
     <module>worker-image/clickhouse-sink</module>

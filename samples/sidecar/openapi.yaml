@@ -28,7 +28,7 @@ paths:
         '503': {description: 'The sidecar is not ready. Any other non-2xx status, or no response within 1 second, has the same effect.'}
   /process:
     post:
-      summary: Processes a batch.
+      summary: Processes a batch of records or timers.
       requestBody:
         required: true
         content:
@@ -81,6 +81,31 @@ paths:
                   description: >-
                     The row is unknown, as after a timeout or a connection failure. Respond to the worker's request with
                     status 503, so that the failure is not attributed to a record.
+        readChanges:
+          '{$request.body#/lookupTables/NAME/changesUrl}':
+            post:
+              summary: Lists the rows of a lookup table that have changed after a version, to update a cache.
+              description: >-
+                Call this operation before processing a request whose `version` differs from that of the cache. Run one
+                update per table at a time: hold a lock from reading the cache's version until the response is applied.
+                Do not cache the result of a `readRow` call if its key was listed, or the cache was
+                emptied, while that call was running.
+              requestBody:
+                description: The version of the cache, from an earlier request or from the previous response.
+                content:
+                  text/plain:
+                    schema: {type: string}
+              responses:
+                '200':
+                  description: All changes up to now.
+                  content:
+                    application/json:
+                      schema: {$ref: '#/components/schemas/TableChanges'}
+                default:
+                  description: >-
+                    The changes are unknown. Empty the cache, and give it the version of the request. The status is 204
+                    if the table was reloaded, or if the version is older than the worker's log of changed keys, which
+                    holds the last 4,000 to 8,000 changes with keys of 16 bytes.
 components:
   headers:
     Features:
@@ -88,7 +113,8 @@ components:
         A comma-separated list of features to enable, which must be the same in every response. With `base64`, all values and
         states are sent as bytes, as with the `values: base64` setting. With `repeated-keys`, a key can occur more than
         once per request (see the `state` field). With `stop`, requests contain `stopAfter` and responses may contain
-        `stop`.
+        `stop`. With `timers`, responses may set timers, and requests contain the timers that are due. `timers` requires
+        `state: true` and a `sort` stage as the input, and must also be listed in the response to `GET /ready`.
       schema: {type: string, example: 'base64, repeated-keys, stop'}
   responses:
     Refused:
@@ -102,7 +128,8 @@ components:
   schemas:
     Request:
       type: object
-      required: [requestId, stage, topic, partition, outputTopics, records]
+      required: [requestId, stage, topic, partition, outputTopics]
+      description: Contains either `records` or, only with the `timers` feature, `timers`.
       properties:
         requestId: {type: string, description: An ID that the response must echo.}
         stage: {type: string}
@@ -132,12 +159,34 @@ components:
             required: [url, version]
             properties:
               url: {type: string, description: 'The loopback address for `readRow`. It changes when the worker restarts.'}
+              changesUrl: {type: string, description: 'The loopback address for `readChanges`. Absent if the worker is 0.8.0 or older.'}
               version:
                 type: string
                 description: >-
                   Changes whenever the table does. Rows and absent keys can be cached while requests have the same
-                  version. When it changes, start a new cache, and do not add the results of earlier reads to it.
+                  version. When it changes, either update the cache with `readChanges`, or start a new cache and do not
+                  add the results of earlier reads to it.
         records: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Record'}}
+        timers: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Timer'}, description: 'The timers that are due, in the order of timestamp, key and name. At most 50, or 2,000 with the `stop` feature.'}
+    TableChanges:
+      type: object
+      required: [version, rows]
+      properties:
+        version: {type: string, description: The version of the cache once all rows are applied.}
+        rows:
+          type: array
+          items:
+            type: object
+            required: [keyBase64]
+            properties:
+              keyBase64: {type: string, format: byte}
+              valueBase64:
+                type: string
+                format: byte
+                nullable: true
+                description: >-
+                  The current value, or null if the row was deleted. Absent once the values of a response exceed 1 MiB;
+                  remove such a key from the cache.
     Record:
       type: object
       required: [id, offset, timestamp, headers]
@@ -170,6 +219,22 @@ components:
             must stop before this record.
         stateBase64: {type: string, format: byte, description: 'Sent instead of `state` if the state is not JSON. With `values: base64`, used for all non-null states.'}
         headers: {type: array, items: {$ref: '#/components/schemas/Header'}}
+    Timer:
+      type: object
+      required: [id, uniqueId, timestamp, name]
+      description: >-
+        A timer that is due. The response refers to it by `id` as it does to a record, and the worker deletes the timer
+        when it commits the result. A timer cannot be dead-lettered or skipped automatically, so a rejection counts as a
+        failure. A failing timer is retried, and then blocks its partition.
+      properties:
+        id: {type: string, description: The ID within this request.}
+        uniqueId: {type: string, description: 'An idempotency key for external calls, which is stable across retries.'}
+        timestamp: {type: integer, format: int64, description: 'The time of the timer, in milliseconds since the Unix epoch. It is the default timestamp of outputs, and `timeToLive` counts from it.'}
+        name: {type: string}
+        key: {type: string, description: The key as text.}
+        keyBase64: {type: string, format: byte, description: Sent instead of `key` if the key is not valid UTF-8.}
+        state: {nullable: true, description: 'The key''s current state, as in a record.'}
+        stateBase64: {type: string, format: byte, description: As in a record.}
     Header:
       type: object
       required: [name]
@@ -181,7 +246,7 @@ components:
       type: object
       required: [requestId]
       description: >-
-        Every record in the request (before `stop`, if present) must be the source of an output, dropped or rejected.
+        Every record or timer in the request (before `stop`, if present) must be the source of an output, dropped or rejected.
         Otherwise, the response is invalid.
       properties:
         requestId: {type: string}
@@ -189,6 +254,7 @@ components:
         drops: {type: array, items: {$ref: '#/components/schemas/Drop'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/Rejection'}}
         states: {type: array, items: {$ref: '#/components/schemas/State'}, description: 'State updates, only with `state: true`. If a record is not listed, the state of its key is unchanged.'}
+        timers: {type: array, items: {$ref: '#/components/schemas/TimerChange'}, description: 'Timers to set or cancel, only with the `timers` feature.'}
         stop: {$ref: '#/components/schemas/Stop'}
     Code:
       type: string
@@ -236,7 +302,7 @@ components:
         value: {nullable: true, description: 'Any JSON value, which is serialized without whitespace.'}
         valueBase64: {type: string, format: byte, description: The value as bytes.}
         headers: {type: array, items: {$ref: '#/components/schemas/Header'}, description: 'The worker adds traceparent, tracestate and baggage of the first source, unless they are set here.'}
-        sources: {type: array, minItems: 1, items: {type: string}, description: The IDs of the input records from which this output is derived.}
+        sources: {type: array, minItems: 1, items: {type: string}, description: 'The IDs of the input records from which this output is derived, or the ID of one timer.'}
         timestamp: {type: integer, format: int64, minimum: 0, description: Milliseconds since the Unix epoch. Defaults to the timestamp of the newest source record.}
         partition: {type: integer, minimum: 0, description: 'The target partition. By default, the partition is determined by the key.'}
     Drop:
@@ -271,3 +337,27 @@ components:
           description: >-
             The state expires this long after the record's timestamp. The units are h, m, s and ms. Without this
             field, the new value does not expire.
+    TimerChange:
+      type: object
+      required: [id, name, timestamp]
+      additionalProperties: false
+      description: >-
+        Sets or cancels a timer for the key of a record or timer, and is committed like a state update. Setting a timer
+        replaces the key's timer with the same name. A timer fires after all of its key's records with an earlier
+        timestamp, and before all others.
+
+
+        With `repeated-keys`, the sidecar must stop before a record or timer if the request has set a timer for its key
+        with the same or an earlier timestamp, and before a timer that the request has cancelled or replaced. Otherwise,
+        the response is invalid.
+      properties:
+        id: {type: string, description: 'The ID of the record or timer, which must have a key.'}
+        name: {type: string}
+        timestamp:
+          type: integer
+          format: int64
+          minimum: 0
+          nullable: true
+          description: >-
+            The time at which the timer fires, in milliseconds since the Unix epoch. Null cancels the timer. A time before
+            the record's timestamp is raised to that timestamp. A timer can only set timers that are later than itself.

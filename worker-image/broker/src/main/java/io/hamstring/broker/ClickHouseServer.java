@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -190,21 +189,9 @@ public final class ClickHouseServer extends ServerProcess {
 
   @Override
   void awaitReady() {
-    var end = Instant.now().plus(START_BOUND);
-    while (!answers()) {
-      if (!process.isAlive() || Instant.now().isAfter(end)) {
-        close();
-        throw new IllegalStateException("ClickHouse did not start, see " + folder);
-      }
-      process.waitFor(Duration.ofMillis(50));
-    }
-  }
-
-  private boolean answers() {
-    try {
-      return query("SELECT 1").equals("1");
-    } catch (RuntimeException notYet) {
-      return false;
+    if (!answersWithin(START_BOUND, () -> query("SELECT 1"))) {
+      close();
+      throw new IllegalStateException("ClickHouse did not start, see " + folder);
     }
   }
 }

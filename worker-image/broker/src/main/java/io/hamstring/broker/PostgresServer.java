@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -172,20 +171,8 @@ public final class PostgresServer extends DatabaseServer {
 
   @Override
   void awaitReady() {
-    var end = Instant.now().plus(START_BOUND);
-    while (!answers()) {
-      if (!process.isAlive() || Instant.now().isAfter(end)) {
-        throw new IllegalStateException("PostgreSQL did not start: " + read(log()));
-      }
-      process.waitFor(Duration.ofMillis(50));
-    }
-  }
-
-  private boolean answers() {
-    try {
-      return query("postgres", "SELECT 1").equals("1");
-    } catch (IllegalStateException notYet) {
-      return false;
+    if (!answersWithin(START_BOUND, () -> query("postgres", "SELECT 1"))) {
+      throw new IllegalStateException("PostgreSQL did not start: " + read(log()));
     }
   }
 

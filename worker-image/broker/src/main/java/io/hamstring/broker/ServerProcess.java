@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -23,6 +25,8 @@ public abstract class ServerProcess implements AutoCloseable {
   private static final int FIRST_PORT = 15_000;
   private static final int BEYOND_PORTS = 32_000;
 
+  private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
+
   ChildProcess process;
 
   /** Starts the process without waiting. */
@@ -30,6 +34,20 @@ public abstract class ServerProcess implements AutoCloseable {
 
   /** Waits until the server answers. Throws an exception with the reason if it does not start. */
   abstract void awaitReady();
+
+  /** Returns false if the process ends, or the time is over, before {@code probe} stops failing. */
+  boolean answersWithin(Duration time, Callable<?> probe) {
+    var end = Instant.now().plus(time);
+    do {
+      try {
+        probe.call();
+        return true;
+      } catch (Exception notYet) {
+        process.waitFor(PROBE_INTERVAL);
+      }
+    } while (process.isAlive() && Instant.now().isBefore(end));
+    return false;
+  }
 
   /** Starts or restarts the server and waits until it is ready; does nothing if it is running. */
   public void start() {

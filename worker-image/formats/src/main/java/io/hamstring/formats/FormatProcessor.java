@@ -20,6 +20,7 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.UndecidedFailureException;
+import io.hamstring.stage.internal.DueProcessor;
 import io.hamstring.stage.internal.StageInitializer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ import java.util.function.Supplier;
  *
  * @param <S> state of the stage
  */
-public class FormatProcessor<S> implements StageProcessor<S>, StageInitializer.Adapter {
+public class FormatProcessor<S>
+    implements StageProcessor<S>, StageInitializer.Adapter, DueProcessor.Wrapper {
 
   /**
    * The JSON size in bytes after which no more records are added to a call of the stage. It is
@@ -191,6 +193,11 @@ public class FormatProcessor<S> implements StageProcessor<S>, StageInitializer.A
       done += partial.records();
     }
     return all;
+  }
+
+  @Override
+  public Optional<DueProcessor> dueProcessor() {
+    return DueProcessor.of(stage).map(due -> new TimerFormats(due, decoder, this::encoder));
   }
 
   /**

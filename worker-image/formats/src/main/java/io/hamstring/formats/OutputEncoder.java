@@ -204,6 +204,16 @@ final class OutputEncoder {
     return WireFormat.KEY.encode(key, schema);
   }
 
+  /**
+   * Whether the output has its source's original key, which must be decoded to be encoded again.
+   */
+  boolean convertsKeyOfSource(OutputRecord output) {
+    return readsKeys
+        && byDestination.getOrDefault(output.topic(), NONE).key != null
+        && WireFormat.hasHeader(output.key())
+        && Arrays.equals(output.key(), output.source().key());
+  }
+
   /** The source record with the same key as the output, or null. */
   private static DecodedRecord sourceOfKey(OutputRecord output) {
     for (var source : output.sources()) {

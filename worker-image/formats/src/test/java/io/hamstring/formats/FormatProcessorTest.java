@@ -25,9 +25,15 @@ import io.hamstring.stage.RecordRejectedException;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StageTestDriver;
 import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulStageProcessor;
+import io.hamstring.stage.Timer;
+import io.hamstring.stage.TimerProcessor;
+import io.hamstring.stage.Timers;
 import io.hamstring.stage.UndecidedFailureException;
+import io.hamstring.stage.internal.DueProcessor;
 import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -35,6 +41,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +70,23 @@ class FormatProcessorTest {
 
   private record Fetched(Partition partition, long offset, long timestamp, byte[] key, byte[] value)
       implements InputRecord {}
+
+  /** Sets timers with the original and the decoded key. Each sends its key as bytes and as text. */
+  private static final class Delay implements TimerProcessor {
+
+    @Override
+    public void process(InputRecord record, StateStore store, Timers timers, RecordOutput output) {
+      store.put("value", record.value());
+      timers.set(record.key(), "original", 10);
+      timers.set(record.decodedKey(), "decoded", 20);
+    }
+
+    @Override
+    public void onTimer(Timer timer, StateStore store, Timers timers, RecordOutput output) {
+      output.send("next", timer.key(), store.get("value"));
+      output.send("next", timer.keyText().getBytes(UTF_8), store.get("value"));
+    }
+  }
 
   @BeforeEach
   void startRegistry() throws IOException {
@@ -159,6 +183,42 @@ class FormatProcessorTest {
         .asString()
         .isEqualTo("{\"number\":1}");
     assertThat(result.outputs().get(0).key()).isEqualTo(ORDER.key());
+  }
+
+  @Test
+  void theOutputsOfTimersAreEncoded() throws Exception {
+    start(StatefulStageProcessor.of(new Delay()), AS_ORDERS);
+
+    var outputs = outputsOfTimers();
+
+    assertThat(outputs).map(OutputRecord::key).hasSize(4).containsOnly(ORDER.key());
+    assertThat(outputs).map(OutputRecord::value).containsOnly(ORDER.value());
+    assertThat(outputs).map(OutputRecord::timestamp).containsExactly(10L, 10L, 20L, 20L);
+    assertThat(outputs).map(OutputRecord::source).hasOnlyElementsOfType(Timer.class);
+  }
+
+  @Test
+  void withoutAKeySchemaATimersKeyIsWrittenAsItWasSet() throws Exception {
+    start(StatefulStageProcessor.of(new Delay()));
+
+    var decoded = "{\"number\":1}".getBytes(UTF_8);
+
+    assertThat(outputsOfTimers())
+        .map(OutputRecord::key)
+        .containsExactly(ORDER.key(), ORDER.key(), decoded, decoded);
+  }
+
+  @Test
+  void aStageWithoutTimersHasNoDueWork() {
+    start(StageProcessor.of(COPY));
+
+    assertThat(DueProcessor.of(processor)).isEmpty();
+  }
+
+  private List<OutputRecord> outputsOfTimers() throws Exception {
+    var driver = StageTestDriver.ofBatches(processor);
+    driver.process(List.of(driver.binaryRecord(ORDER.key(), ORDER.value())));
+    return driver.advanceTimeTo(Instant.ofEpochMilli(20)).outputs();
   }
 
   @Test

@@ -74,7 +74,7 @@ class PostgresSinkTest extends SqlStageContract {
       database.execute("INSERT INTO prices VALUES ('" + new BigDecimal(key) + "', 1)");
     }
     database.execute(
-        Files.readAllLines(Path.of("../../CHANGELOG.md")).stream()
+        Files.readAllLines(Path.of("../../changelog/0.7.0.md")).stream()
             .filter(line -> line.strip().startsWith("UPDATE prices"))
             .findFirst()
             .orElseThrow());

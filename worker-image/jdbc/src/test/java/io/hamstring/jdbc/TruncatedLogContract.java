@@ -200,7 +200,7 @@ abstract class TruncatedLogContract extends JdbcSinkContract {
     compare(sink, position(3, 3), 3);
     assertWaits(sink, batch(position(3, 3), range(3, 8)), AHEAD);
 
-    database.execute(statementOfManual("../../CHANGELOG.md", 0));
+    database.execute(statementOfManual("backup.md", 2));
 
     assertThat(compare(sink, position(3, 3), 8)).isEmpty();
     deliver(sink, batch(position(3, 3), range(3, 8)));

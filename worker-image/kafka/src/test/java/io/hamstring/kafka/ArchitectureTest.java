@@ -97,6 +97,7 @@ class ArchitectureTest {
                       "KafkaOffsetReader",
                       "OffsetSnapshotReader",
                       "InputTopicDescriber",
+                      "KafkaTimeReader",
                       "KafkaTransactionAdmin",
                       "BrokerReleases",
                       "BrokerConnection",

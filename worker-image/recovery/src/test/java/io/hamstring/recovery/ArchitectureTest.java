@@ -36,7 +36,8 @@ class ArchitectureTest {
     RECOVERY + ".partition..",
     RECOVERY + ".plan..",
     RECOVERY + ".failure..",
-    RECOVERY + ".state.."
+    RECOVERY + ".state..",
+    RECOVERY + ".time.."
   };
 
   @ArchTest static final ArchTests commonRules = ArchTests.in(CommonRules.class);
@@ -83,9 +84,11 @@ class ArchitectureTest {
               "partition",
               "plan",
               "failure",
-              "state")
+              "state",
+              "time")
           .allow("state", "client", "commit", "context", "partition")
           .allow("lookup", "client", "context", "partition", "plan", "state")
+          .allow("time", "client", "context", "partition")
           .allow("runtime", "client", "context", "plan")
           .rule();
 

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -177,16 +176,8 @@ public final class MySqlServer extends DatabaseServer {
 
   @Override
   void awaitReady() {
-    var end = Instant.now().plus(START_BOUND);
-    while (true) {
-      try {
-        query("", "SELECT 1");
-        return;
-      } catch (IllegalStateException notYet) {
-        if (process.waitFor(Duration.ofMillis(200)) || Instant.now().isAfter(end)) {
-          throw new IllegalStateException(product + " did not start: " + read(log()), notYet);
-        }
-      }
+    if (!answersWithin(START_BOUND, () -> query("", "SELECT 1"))) {
+      throw new IllegalStateException(product + " did not start: " + read(log()));
     }
   }
 

@@ -6,7 +6,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 
 /**
@@ -69,21 +68,15 @@ public final class PgBouncerServer extends ServerProcess {
 
   @Override
   void awaitReady() {
-    var end = Instant.now().plus(START_BOUND);
-    while (!accepts()) {
-      if (!process.isAlive() || Instant.now().isAfter(end)) {
-        throw new IllegalStateException(
-            "PgBouncer did not start: " + PostgresServer.read(server.log()));
-      }
-      process.waitFor(Duration.ofMillis(20));
+    if (!answersWithin(START_BOUND, this::accepts)) {
+      throw new IllegalStateException(
+          "PgBouncer did not start: " + PostgresServer.read(server.log()));
     }
   }
 
-  private boolean accepts() {
+  private boolean accepts() throws IOException {
     try (var socket = new Socket(HOST, port)) {
       return socket.isConnected();
-    } catch (IOException notYet) {
-      return false;
     }
   }
 }

@@ -4,7 +4,7 @@ import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.names.LogMarkers;
 import io.hamstring.contract.settings.BatchSettings.BatchLimits;
 import io.hamstring.contract.settings.InvalidSettingsException;
-import io.hamstring.stage.internal.CallGuard;
+import io.hamstring.stage.internal.LostResultException;
 import io.hamstring.support.MemoryLimitCheck;
 import io.hamstring.worker.config.ConfigFile;
 import io.hamstring.worker.runtime.CommonPoolSize;
@@ -75,7 +75,9 @@ public final class WorkerMain implements Callable<Integer> {
   }
 
   private static void endAfter(Thread thread, Throwable failure) {
-    if (isLateResult(failure)) {
+    // A lost result is logged already, and a crash would count against records that are not at
+    // fault.
+    if (failure instanceof LostResultException) {
       return;
     }
     Runnable halt = () -> Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.code());
@@ -89,12 +91,6 @@ public final class WorkerMain implements Callable<Integer> {
     } finally {
       halt.run();
     }
-  }
-
-  /** It is logged already, and a crash would count against records that are not at fault. */
-  private static boolean isLateResult(Throwable failure) {
-    return failure instanceof IllegalStateException
-        && String.valueOf(failure.getMessage()).startsWith(CallGuard.MESSAGE_START);
   }
 
   @Override

@@ -31,7 +31,10 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "io.hamstring.dns..", "io.hamstring.clickhouse..", "io.hamstring.jdbc..");
+              "io.hamstring.dns..",
+              "io.hamstring.clickhouse..",
+              "io.hamstring.jdbc..",
+              "io.hamstring.time..");
 
   @ArchTest
   static final ArchRule aStageKnowsNothingOfItsWorker =

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
+import io.hamstring.contract.names.ChangelogTopics;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -14,20 +15,30 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Runs the worker of the image once with a real broker, so that the build of the image learns which
- * classes the worker loads at the start. The arguments are the worker's command.
+ * Runs the worker of the image with a real broker, records and state, so that the build of the
+ * image learns which classes the worker loads at the start. The arguments are the worker's command.
  */
 public final class ImageTraining {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-
-  /** Long enough to join the group and to poll. */
-  private static final Duration RUN_TIME = Duration.ofSeconds(5);
+  private static final String GROUP = "training";
+  private static final TopicPartition INPUT = new TopicPartition("in", 0);
+  private static final int RECORDS = 100;
+  private static final String FINDING =
+      """
+      {"src_ip": "192.0.2.%d", "detector_name": "dga", "finding": {"kind": "generated_domains",
+       "score": 0.9, "domains": ["kq3v9z8x7wj2.example"], "domain_count": 1, "name_count": 1,
+       "first_query": "2026-01-01T00:00:00Z", "last_query": "2026-01-01T00:00:00Z"}}
+      """;
 
   private ImageTraining() {}
 
@@ -36,9 +47,13 @@ public final class ImageTraining {
     try (var broker = BrokerProcess.start(BrokerOptions.withDefaults(folder.resolve("broker")));
         var admin =
             Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
+      var changelog = ChangelogTopics.name(GROUP, INPUT.topic());
       admin
           .createTopics(
-              List.of(new NewTopic("in", 1, (short) 1), new NewTopic("out", 1, (short) 1)))
+              List.of(
+                  new NewTopic(INPUT.topic(), 2, (short) 1),
+                  new NewTopic("out", 2, (short) 1),
+                  new NewTopic(changelog, 2, (short) 1).configs(ChangelogTopics.CONFIG)))
           .all()
           .get();
       var config =
@@ -67,18 +82,47 @@ public final class ImageTraining {
                   "HAMSTRING_STATE_DIR", folder.toString(),
                   "HAMSTRING_POD_NAME", "training",
                   "HAMSTRING_HTTP_PORT", Integer.toString(port)));
-      var worker = builder.start();
-      try {
-        await()
-            .atMost(TIMEOUT)
-            .failFast("the worker ended", () -> !worker.isAlive())
-            .until(() -> isReady(URI.create("http://127.0.0.1:" + port + "/readyz")));
-        worker.waitFor(RUN_TIME.toSeconds(), TimeUnit.SECONDS);
-      } finally {
-        worker.destroy();
-        worker.waitFor();
+      // The second worker restores the state of the first, and overwrites its list of classes.
+      for (int start = 1; start <= 2; start++) {
+        send(broker.bootstrapServers());
+        long end = (long) start * RECORDS;
+        var worker = builder.start();
+        try {
+          await()
+              .atMost(TIMEOUT)
+              .failFast("the worker ended", () -> !worker.isAlive())
+              .until(() -> committedOffset(admin) == end && answersProbes(port));
+        } finally {
+          worker.destroy();
+          worker.waitFor();
+        }
       }
     }
+  }
+
+  private static void send(String brokers) throws InterruptedException, ExecutionException {
+    var settings = Map.<String, Object>of("bootstrap.servers", brokers, "linger.ms", 0);
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      for (int i = 0; i < RECORDS; i++) {
+        var finding = FINDING.formatted(i);
+        producer.send(new ProducerRecord<>(INPUT.topic(), INPUT.partition(), "key", finding)).get();
+      }
+    }
+  }
+
+  private static long committedOffset(Admin admin) throws InterruptedException, ExecutionException {
+    var offsets = admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get();
+    return offsets.get(INPUT) == null ? 0 : offsets.get(INPUT).offset();
+  }
+
+  private static boolean answersProbes(int port) throws InterruptedException {
+    for (var path : List.of("readyz", "livez", "report", "metrics")) {
+      if (!isReady(URI.create("http://127.0.0.1:" + port + "/" + path))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static int freePort() throws IOException {

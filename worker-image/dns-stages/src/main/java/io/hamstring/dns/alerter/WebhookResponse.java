@@ -2,6 +2,7 @@ package io.hamstring.dns.alerter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Comparators;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.dns.alerter.AlerterSettings.Webhook;
 import java.io.ByteArrayOutputStream;
@@ -85,10 +86,7 @@ record WebhookResponse(int status, HttpHeaders headers, String body) {
         value.matches("\\d{1,15}(\\.\\d+)?")
             ? Duration.ofMillis((long) (1_000 * Double.parseDouble(value)))
             : Duration.between(sent, date(value).orElse(sent));
-    if (delay.isNegative()) {
-      return Duration.ZERO;
-    }
-    return delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
+    return delay.isNegative() ? Duration.ZERO : Comparators.min(delay, MAX_DELAY);
   }
 
   private static Optional<Instant> date(String text) {

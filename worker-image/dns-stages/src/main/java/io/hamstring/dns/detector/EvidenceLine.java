@@ -10,8 +10,13 @@ import io.hamstring.support.Json;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A log line that the tunnel detector keeps for a finding. It is parsed only when it is needed. */
-final class EvidenceLine {
+/**
+ * A log line that the tunnel detector keeps for a finding. It is parsed only when it is needed.
+ *
+ * @param time microseconds since 1970
+ * @param text the line as JSON, serialized lazily because most lines are never stored or reported
+ */
+record EvidenceLine(long time, Supplier<byte[]> text, Supplier<JsonNode> parsed) {
 
   /** The fields that appear in a finding. */
   private static final List<String> REPORTED_FIELDS =
@@ -22,18 +27,6 @@ final class EvidenceLine {
    * below Kafka's size limit for a changelog record.
    */
   private static final int MAX_BYTES = 16 << 10;
-
-  private final long time;
-
-  // The line as JSON, serialized lazily because most lines are never stored or reported.
-  private final Supplier<byte[]> text;
-  private final Supplier<JsonNode> fields;
-
-  private EvidenceLine(long time, Supplier<byte[]> text, Supplier<JsonNode> fields) {
-    this.time = time;
-    this.text = text;
-    this.fields = fields;
-  }
 
   /**
    * Wraps the log line of a query.
@@ -77,12 +70,7 @@ final class EvidenceLine {
     out.putLong(time).putBytes(text.get());
   }
 
-  /** Microseconds since 1970. */
-  long time() {
-    return time;
-  }
-
   JsonNode fields() {
-    return fields.get();
+    return parsed.get();
   }
 }

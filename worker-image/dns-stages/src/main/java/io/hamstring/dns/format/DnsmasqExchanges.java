@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Joins each reply line of a dnsmasq log with its query line. A reply alone does not show what the
@@ -24,12 +25,12 @@ public final class DnsmasqExchanges {
   private static final LogLine ALIAS = LogLine.ignored("alias in a reply of dnsmasq");
 
   /** Recent queries, by exchange ID. */
-  private final Map<String, Seen<Question>> questions = new LinkedHashMap<>();
+  private final SequencedMap<String, Seen<Question>> questions = new LinkedHashMap<>();
 
   /** Results that came before their query, by the ID of the exchange. */
-  private final Map<String, Seen<String>> earlyResults = new LinkedHashMap<>();
+  private final SequencedMap<String, Seen<String>> earlyResults = new LinkedHashMap<>();
 
-  private final Map<Question, Seen<String>> latestResults = new LinkedHashMap<>();
+  private final SequencedMap<Question, Seen<String>> latestResults = new LinkedHashMap<>();
 
   /**
    * The role of a line in an exchange, which is a query and its reply.
@@ -81,7 +82,7 @@ public final class DnsmasqExchanges {
       return ALIAS;
     }
     if (question == null) {
-      remember(earlyResults, part.id(), new Seen<>(position, part.result()));
+      earlyResults.putLast(part.id(), new Seen<>(position, part.result()));
       return WITHOUT_QUERY;
     }
     return answered(line.fields(), question.value(), part.result(), position);
@@ -90,7 +91,7 @@ public final class DnsmasqExchanges {
   private LogLine query(LogLine line, long position) {
     var fields = line.fields();
     var question = new Question(DnsFields.name(fields), DnsFields.recordType(fields));
-    remember(questions, line.part().id(), new Seen<>(position, question));
+    questions.putLast(line.part().id(), new Seen<>(position, question));
     var early = earlyResults.remove(line.part().id());
     return early == null || DnsmasqLog.DUPLICATE.equals(early.value())
         ? line
@@ -106,7 +107,7 @@ public final class DnsmasqExchanges {
       }
       result = original.value();
     } else {
-      remember(latestResults, question.inLowerCase(), new Seen<>(position, result));
+      latestResults.putLast(question.inLowerCase(), new Seen<>(position, result));
     }
     fields
         .put(DnsFields.NAME, question.name())
@@ -116,11 +117,6 @@ public final class DnsmasqExchanges {
       fields.putArray(DnsFields.ANSWERS).add(result);
     }
     return LogLine.of(fields);
-  }
-
-  private static <K, T> void remember(Map<K, Seen<T>> lines, K key, Seen<T> line) {
-    lines.remove(key);
-    lines.put(key, line);
   }
 
   private static <K, T> void forgetBefore(long position, Map<K, Seen<T>> lines) {

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.regex.Matcher;
 
 /**
@@ -29,10 +29,10 @@ public final class DnsmasqReplies {
   /**
    * The prefixes (serial number and client) assigned to unanswered queries, by name, newest first.
    */
-  private final Map<String, Deque<String>> prefixesByName = new LinkedHashMap<>();
+  private final SequencedMap<String, Deque<String>> prefixesByName = new LinkedHashMap<>();
 
-  private final Map<String, String> namesByExchange = new LinkedHashMap<>();
-  private final Map<String, String> resultsByName = new LinkedHashMap<>();
+  private final SequencedMap<String, String> namesByExchange = new LinkedHashMap<>();
+  private final SequencedMap<String, String> resultsByName = new LinkedHashMap<>();
   private long serial;
 
   /**
@@ -136,11 +136,10 @@ public final class DnsmasqReplies {
     return line.group("name").toLowerCase(Locale.ROOT);
   }
 
-  private static <T> void remember(Map<String, T> waiting, String key, T value) {
-    waiting.remove(key);
-    waiting.put(key, value);
+  private static <T> void remember(SequencedMap<String, T> waiting, String key, T value) {
+    waiting.putLast(key, value);
     if (waiting.size() > MAX_WAITING) {
-      waiting.remove(waiting.keySet().iterator().next());
+      waiting.pollFirstEntry();
     }
   }
 }

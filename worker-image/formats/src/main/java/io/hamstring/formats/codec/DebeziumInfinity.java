@@ -40,16 +40,16 @@ record DebeziumInfinity(TimeType type, List<Long> positive, List<Long> negative)
 
   /** The infinity values for this schema, or null if its type has none. */
   static DebeziumInfinity of(Schema schema) {
+    var type = AvroMeaning.timeType(schema);
     return switch (String.valueOf(schema.getProp("connect.name"))) {
       case "io.debezium.time.Timestamp", "org.apache.kafka.connect.data.Timestamp" ->
-          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_MILLIS, FIRST_MILLIS);
+          new DebeziumInfinity(type, LAST_MILLIS, FIRST_MILLIS);
       case "io.debezium.time.MicroTimestamp" ->
-          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_MICROS, FIRST_MICROS);
+          new DebeziumInfinity(type, LAST_MICROS, FIRST_MICROS);
       case "io.debezium.time.NanoTimestamp" ->
-          new DebeziumInfinity(
-              AvroMeaning.timeType(schema), List.of(Long.MAX_VALUE), List.of(Long.MIN_VALUE));
+          new DebeziumInfinity(type, List.of(Long.MAX_VALUE), List.of(Long.MIN_VALUE));
       case "io.debezium.time.Date", "org.apache.kafka.connect.data.Date" ->
-          new DebeziumInfinity(AvroMeaning.timeType(schema), LAST_DAYS, FIRST_DAYS);
+          new DebeziumInfinity(type, LAST_DAYS, FIRST_DAYS);
       default -> null;
     };
   }

@@ -67,12 +67,12 @@ final class JsonSchemaConstants {
 
   private void addMember(String name, Schema schema) {
     for (var keyword : keywordsOf(schema)) {
-      var values = List.<JsonNode>of();
-      if (keyword instanceof ConstValidator constant) {
-        values = List.of(constant.getSchemaNode());
-      } else if (keyword instanceof EnumValidator enumeration) {
-        values = enumeration.getSchemaNode().valueStream().toList();
-      }
+      List<JsonNode> values =
+          switch (keyword) {
+            case ConstValidator constant -> List.of(constant.getSchemaNode());
+            case EnumValidator enumeration -> enumeration.getSchemaNode().valueStream().toList();
+            default -> List.of();
+          };
       if (!values.isEmpty() && values.stream().allMatch(JsonSchemaConstants::hasOneForm)) {
         members.add(new Member(name, Set.copyOf(values)));
       }

@@ -26,13 +26,7 @@ import kotlin.ranges.IntRange;
  * Turns the syntax tree of Wire's parser into a descriptor of protobuf-java, which resolves the
  * names of types. It keeps only what reading needs.
  */
-final class ProtobufParser {
-
-  private final boolean isProto3;
-
-  private ProtobufParser(boolean isProto3) {
-    this.isProto3 = isProto3;
-  }
+record ProtobufParser(boolean isProto3) {
 
   static FileDescriptorProto parse(String name, String text) {
     var tree = ProtoParser.Companion.parse(Location.get(name), text);

@@ -142,7 +142,8 @@ public final class PartitionWriter {
     var delivery = transactions.write(attempt.records.getFirst(), writer, attempt::run);
     if (attempt.end > 0) {
       size = size.after(attempt.applied, System.nanoTime() - startedAt);
-      written = new Written(attempt.position.rewind().number(), last(attempt.taken()).offset() + 1);
+      written =
+          new Written(attempt.position.rewind().number(), attempt.taken().getLast().offset() + 1);
       unapplied.passed(written.nextOffset());
       check.passed(written.nextOffset());
     } else if (attempt.toCompare != null) {
@@ -237,14 +238,15 @@ public final class PartitionWriter {
     var position = attempt.position;
     var records = attempt.taken();
     long first = records.getFirst().offset();
-    var stop = new Rejection(first, last(records).offset(), EndedTransactionException.REASON);
+    var stop = new Rejection(first, records.getLast().offset(), EndedTransactionException.REASON);
     try {
       stop =
           transactions.withoutFramework(
               transaction -> {
                 var connection = transaction.connection();
                 var row = lockRow(connection, position, first);
-                var passed = row.hasPassed(last(records)) ? row : row.passing(last(records), -1);
+                var passed =
+                    row.hasPassed(records.getLast()) ? row : row.passing(records.getLast(), -1);
                 long end = passed.nextOffset();
                 var stored = new Rejection(first, end - 1, EndedTransactionException.REASON);
                 // The rejections for the offsets before these records may have been deferred until
@@ -306,10 +308,6 @@ public final class PartitionWriter {
         own.rewindNumber() == position.rewind().number()
             && row.filter(StoredOffset::isReset).isEmpty();
     return Math.max(position.deliveredOffset(), isCurrent ? own.nextOffset() : 0);
-  }
-
-  private static InputRecord last(List<? extends InputRecord> records) {
-    return records.getLast();
   }
 
   /**
@@ -374,13 +372,17 @@ public final class PartitionWriter {
 
     Delivery run(Transaction transaction, BatchWriter target) throws Exception {
       var next =
-          new StoredOffset(first, -1, position.rewind().number(), -1).passing(last(taken()), -1);
+          new StoredOffset(first, -1, position.rewind().number(), -1)
+              .passing(taken().getLast(), -1);
       // Usually the row is at the batch's first offset, and one statement checks, locks and
       // advances it.
       var advance = tables.offsets().advance(transaction.dialect(), key, first, next);
       try {
         if (!fingerprints.claim(
-            transaction.dialect(), transaction.session(), advance, Fingerprint.of(last(taken())))) {
+            transaction.dialect(),
+            transaction.session(),
+            advance,
+            Fingerprint.of(taken().getLast()))) {
           var row = lockOrAddRow(transaction);
           if (row.hasPassed(records.getFirst())) {
             return repeatOutcomes(transaction.connection(), row);
@@ -434,7 +436,7 @@ public final class PartitionWriter {
                   .count();
       var rejections = new ArrayList<Rejection>();
       if (row.lastRejection() >= first) {
-        rejections.addAll(unapplied.uncommitted(connection, first, last(taken()).offset()));
+        rejections.addAll(unapplied.uncommitted(connection, first, taken().getLast().offset()));
         EndedTransactionException.requireNoneIn(
             rejections, position.partition().toString(), tables);
       }
@@ -442,7 +444,7 @@ public final class PartitionWriter {
       // not a tool, committed the current offset, reading these records again means that Kafka
       // lost the later offset commits. Kafka then also lost the dead letters committed with them.
       if (position.deliveredOffset() > 0 && records.getFirst().original().isEmpty()) {
-        rejections.addAll(unapplied.committed(connection, first, last(taken()).offset()));
+        rejections.addAll(unapplied.committed(connection, first, taken().getLast().offset()));
       }
       leaveOut(taken());
       return new Delivery(rejections, leftOut);
@@ -491,8 +493,8 @@ public final class PartitionWriter {
         // rejections is left to a later transaction.
         postponed = new Postponed(row, offset);
       }
-      tables.offsets().update(connection, key, row.passing(last(taken()), lastRejection));
-      fingerprints.store(connection, Fingerprint.of(last(taken())));
+      tables.offsets().update(connection, key, row.passing(taken().getLast(), lastRejection));
+      fingerprints.store(connection, Fingerprint.of(taken().getLast()));
     }
 
     private void applyAndPassOver(Transaction transaction, BatchWriter target) throws Exception {
@@ -548,8 +550,8 @@ public final class PartitionWriter {
               guarded -> write(due, transaction, target, guarded), this::isOffsetUnchanged);
       if (applied < due.size()) {
         end = applied;
-        tables.offsets().endAfter(transaction.connection(), key, last(taken()));
-        fingerprints.store(transaction.connection(), Fingerprint.of(last(taken())));
+        tables.offsets().endAfter(transaction.connection(), key, taken().getLast());
+        fingerprints.store(transaction.connection(), Fingerprint.of(taken().getLast()));
       }
     }
 

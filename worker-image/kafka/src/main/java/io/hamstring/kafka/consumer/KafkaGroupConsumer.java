@@ -21,6 +21,7 @@ import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TimeReader;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
@@ -73,6 +74,7 @@ public final class KafkaGroupConsumer implements ConsumerClient {
   private final FailedFetches failedFetches;
   private final FetchTimeouts fetchTimeouts;
   private final StaleLeaderWatch staleLeaders;
+  private final TimeReader timeReader;
   private final FetchCrashes crashes;
   private final FirstFetches firstFetches;
   private final OversizedBatches oversizedBatches;
@@ -132,6 +134,9 @@ public final class KafkaGroupConsumer implements ConsumerClient {
     this.snapshots = snapshots;
     this.currentLogEnds = currentLogEnds;
     this.staleLeaders = staleLeaders;
+    this.timeReader =
+        new KafkaTimeReader(
+            offsetReader.admin(), staleLeaders.confirmedLogEnds(), authorizationHints.user());
     this.authorizationHints = authorizationHints;
     this.closeMetrics = closeMetrics;
     this.corruptBatches = new CorruptBatches(consumer);
@@ -380,6 +385,18 @@ public final class KafkaGroupConsumer implements ConsumerClient {
   }
 
   @Override
+  public OptionalLong knownEnd(Partition partition) {
+    try {
+      var name = KafkaTypeConverter.toKafka(partition);
+      long position = retryAfterWakeup(() -> consumer.position(name, Duration.ZERO));
+      return lag(partition).stream().map(lag -> position + lag).findAny();
+    } catch (IllegalStateException | KafkaException unknown) {
+      // The partition has no position, or the next poll reports the failure.
+      return OptionalLong.empty();
+    }
+  }
+
+  @Override
   public boolean mayBeRecreated(String topic) {
     return topicIds.isUnconfirmed(topic);
   }
@@ -450,6 +467,11 @@ public final class KafkaGroupConsumer implements ConsumerClient {
   @Override
   public Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> requested) {
     return currentLogEnds.verify(requested);
+  }
+
+  @Override
+  public TimeReader timeReader() {
+    return timeReader;
   }
 
   /**

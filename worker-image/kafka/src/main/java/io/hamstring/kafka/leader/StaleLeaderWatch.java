@@ -96,6 +96,11 @@ public final class StaleLeaderWatch {
     verifiedAt = now;
   }
 
+  /** A check of high watermarks that shares the connections of this watch. */
+  public ConfirmedLogEnds confirmedLogEnds() {
+    return new ConfirmedLogEnds(brokers, executor);
+  }
+
   /** Notes a committed offset, at which the consumer starts unless it is moved. Thread-safe. */
   public void startsAt(Partition partition, long offset) {
     positions.putIfAbsent(partition, offset);

@@ -85,6 +85,18 @@ public final class RecoveryLogger implements Consumer<WorkerEvent> {
                   failed.omitted() == 0
                       ? ""
                       : " (" + failed.omitted() + " earlier failures were not logged)");
+      case WorkerEvent.TimerFailed failed ->
+          LOG.atWarn()
+              .setCause(failed.thrown())
+              .log(
+                  "in {}, {}. {}",
+                  failed.partition(),
+                  failed.detail(),
+                  failed.blocks()
+                      ? "The timer blocks its partition until it succeeds or a replay request skips it"
+                      : "It will be retried");
+      case WorkerEvent.TimerSkipped skipped ->
+          LOG.warn("skipping {} in {}, as requested", skipped.timer(), skipped.partition());
       case WorkerEvent.CallCancelled cancelled ->
           LOG.warn(
               "cancelled the stage call for {} record(s) starting at offset {} of {} because it"

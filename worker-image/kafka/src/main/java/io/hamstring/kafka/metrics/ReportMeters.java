@@ -3,6 +3,7 @@ package io.hamstring.kafka.metrics;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.TimeReport.PartitionTime;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.contract.report.WorkerReport.WorkerState;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Publishes the report of a worker or of the library as meters. Durations are in seconds, times in
@@ -32,8 +34,10 @@ public final class ReportMeters {
   private final Tags tags;
   private final Map<MultiGauge, ToDoubleFunction<PartitionReport>> partitionGauges =
       new HashMap<>();
+  private final Map<MultiGauge, ToDoubleFunction<PartitionTime>> timeGauges = new HashMap<>();
   private volatile WorkerReport report;
   private volatile Map<Tags, PartitionReport> partitions = Map.of();
+  private volatile Map<Tags, PartitionTime> times = Map.of();
 
   /** Registers the meters. They replace those of an earlier processor with the same tags. */
   public ReportMeters(MeterRegistry registry, WorkerReport first) {
@@ -44,16 +48,31 @@ public final class ReportMeters {
     registerGauges();
     registerPartitionGauges();
     registerStateMetrics();
+    registerTimeMetrics();
   }
 
   /** Updates the meters from this report. */
   public void update(WorkerReport latest) {
     report = latest;
     partitions =
-        latest.partitions().stream().collect(Collectors.toMap(ReportMeters::tagsOf, each -> each));
-    partitionGauges.forEach(
+        latest.partitions().stream()
+            .collect(
+                Collectors.toMap(each -> tagsOf(each.topic(), each.partition()), each -> each));
+    times =
+        Stream.ofNullable(latest.extensions().time())
+            .flatMap(time -> time.partitions().stream())
+            .collect(
+                Collectors.toMap(each -> tagsOf(each.topic(), each.partition()), each -> each));
+    updateRows(partitionGauges, self -> self.partitions);
+    updateRows(timeGauges, self -> self.times);
+  }
+
+  private <T> void updateRows(
+      Map<MultiGauge, ToDoubleFunction<T>> gauges, Function<ReportMeters, Map<Tags, T>> source) {
+    var labels = source.apply(this).keySet();
+    gauges.forEach(
         (gauge, value) ->
-            gauge.register(partitions.keySet().stream().map(each -> row(each, value)).toList()));
+            gauge.register(labels.stream().map(each -> row(each, source, value)).toList()));
   }
 
   private void registerCounters() {
@@ -186,6 +205,32 @@ public final class ReportMeters {
         each -> ageSeconds(each.oldestRecordAt()));
   }
 
+  /** Only the partitions of a stage in a sorted chain have the gauges. */
+  private void registerTimeMetrics() {
+    counter(
+        "late.records",
+        "Late records that a sort stage has rejected or forwarded",
+        r -> r.extensions().time() == null ? 0 : r.extensions().time().lateRecords());
+    timeGauge(
+        "event.time.delay.seconds",
+        "How far the committed event time is behind the wall clock, NaN if unknown",
+        each -> each.time() == null ? Double.NaN : ageSeconds(each.time()));
+    timeGauge(
+        "paced",
+        "1 while the partition is paused because it is ahead of the stage's other partitions",
+        each -> each.paced() ? 1 : 0);
+    timeGauge(
+        "buffered.records", "Records that a sort stage holds", PartitionTime::bufferedRecords);
+    timeGauge(
+        "pending.timers",
+        "Timers that have not fired",
+        each -> each.timers() == null ? 0 : each.timers().pending());
+    timeGauge(
+        "overdue.timers",
+        "Pending timers that are due, counted up to 100,000",
+        each -> each.timers() == null ? 0 : each.timers().overdue());
+  }
+
   private double ageSeconds(Instant oldest) {
     // Another machine set the timestamp, and its clock may be ahead.
     return oldest == null
@@ -197,20 +242,21 @@ public final class ReportMeters {
     return at == null ? 0 : at.toEpochMilli() / 1000.0;
   }
 
-  private static Tags tagsOf(PartitionReport partition) {
-    return Tags.of("topic", partition.topic(), "partition", String.valueOf(partition.partition()));
+  private static Tags tagsOf(String topic, int partition) {
+    return Tags.of("topic", topic, "partition", String.valueOf(partition));
   }
 
   /**
    * Creates a partition's gauge, which reads the latest report. The gauge therefore stays
    * registered between updates, and a concurrent scrape does not miss it.
    */
-  private MultiGauge.Row<?> row(Tags partition, ToDoubleFunction<PartitionReport> value) {
+  private <T> MultiGauge.Row<?> row(
+      Tags partition, Function<ReportMeters, Map<Tags, T>> source, ToDoubleFunction<T> value) {
     return MultiGauge.Row.of(
         partition,
         this,
         self -> {
-          var latest = self.partitions.get(partition);
+          var latest = source.apply(self).get(partition);
           return latest == null ? Double.NaN : value.applyAsDouble(latest);
         });
   }
@@ -225,10 +271,19 @@ public final class ReportMeters {
 
   private void partitionGauge(
       String name, String description, ToDoubleFunction<PartitionReport> value) {
+    partitionGauges.put(perPartition(name, description), value);
+  }
+
+  private void timeGauge(String name, String description, ToDoubleFunction<PartitionTime> value) {
+    timeGauges.put(perPartition(name, description), value);
+  }
+
+  private MultiGauge perPartition(String name, String description) {
     removeEarlier("partition." + name);
-    var gauge =
-        MultiGauge.builder(PREFIX + "partition." + name).description(description).tags(tags);
-    partitionGauges.put(gauge.register(registry), value);
+    return MultiGauge.builder(PREFIX + "partition." + name)
+        .description(description)
+        .tags(tags)
+        .register(registry);
   }
 
   private void counter(

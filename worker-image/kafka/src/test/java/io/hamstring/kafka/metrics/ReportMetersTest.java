@@ -2,6 +2,9 @@ package io.hamstring.kafka.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.contract.report.ReportExtensions;
+import io.hamstring.contract.report.TimeReport;
+import io.hamstring.contract.report.TimeReport.PartitionTime;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Counters;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -43,6 +46,32 @@ class ReportMetersTest {
     assertThat(recordsIn("other")).isEqualTo(9);
   }
 
+  @Test
+  void onlyPartitionsInASortedChainHaveEventTimeMeters() {
+    var report = report("orders", 5, 0, 1, 2);
+    var time = report.at().minusSeconds(32);
+    var partitions =
+        List.of(
+            new PartitionTime("in", 0, time, time, time, false, null, 7, null),
+            new PartitionTime(
+                "in", 1, null, null, null, false, null, 0, new TimeReport.Timers(5, 2, 0, null)));
+    var meters = new ReportMeters(registry, report);
+
+    meters.update(
+        report.with(ReportExtensions.NONE.withTime(new TimeReport(partitions, null, null, 3))));
+    assertThat(perPartition("event.time.delay.seconds", "orders"))
+        .containsExactly("0=32.0", "1=NaN");
+    assertThat(perPartition("paced", "orders")).containsExactly("0=1.0", "1=0.0");
+    assertThat(perPartition("buffered.records", "orders")).containsExactly("0=7.0", "1=0.0");
+    assertThat(perPartition("pending.timers", "orders")).containsExactly("0=0.0", "1=5.0");
+    assertThat(perPartition("overdue.timers", "orders")).containsExactly("0=0.0", "1=2.0");
+    assertThat(registry.get("hamstring.worker.late.records").functionCounter().count())
+        .isEqualTo(3);
+
+    meters.update(report);
+    assertThat(registry.find("hamstring.worker.partition.paced").gauges()).isEmpty();
+  }
+
   private double recordsIn(String group) {
     return registry
         .get("hamstring.worker.records.in")
@@ -52,11 +81,11 @@ class ReportMetersTest {
   }
 
   private List<String> committed(String group) {
-    return registry
-        .get("hamstring.worker.partition.committed")
-        .tag("stage", group)
-        .gauges()
-        .stream()
+    return perPartition("committed", group);
+  }
+
+  private List<String> perPartition(String name, String group) {
+    return registry.get("hamstring.worker.partition." + name).tag("stage", group).gauges().stream()
         .map(gauge -> gauge.getId().getTag("partition") + "=" + gauge.value())
         .sorted()
         .toList();

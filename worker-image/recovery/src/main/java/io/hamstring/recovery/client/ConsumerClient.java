@@ -67,6 +67,12 @@ public interface ConsumerClient {
    */
   OptionalLong lag(Partition partition);
 
+  /**
+   * An offset before which all records of a partition were written by the time of the last fetch.
+   * Empty if that is unknown. It does not wait for a broker and never throws.
+   */
+  OptionalLong knownEnd(Partition partition);
+
   /** Whether the consumer may have switched to a recreated topic since its ID was last read. */
   boolean mayBeRecreated(String topic);
 
@@ -118,6 +124,9 @@ public interface ConsumerClient {
    * @return no entry for a partition that could not be verified; it never throws
    */
   Map<Partition, LogEnd> verifiedLogEnds(Set<Partition> partitions);
+
+  /** The reader of event time that shares this consumer's connections. It sends nothing yet. */
+  TimeReader timeReader();
 
   /**
    * How long ago a broker last answered this consumer. A poll does not fail during an outage, so

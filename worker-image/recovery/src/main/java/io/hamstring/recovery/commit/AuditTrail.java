@@ -1,6 +1,8 @@
 package io.hamstring.recovery.commit;
 
 import io.hamstring.contract.records.SourceRecordIds;
+import io.hamstring.contract.records.TimerId;
+import io.hamstring.contract.records.TimerOutputId;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
@@ -8,6 +10,7 @@ import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.internal.TimerRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,14 +31,7 @@ public record AuditTrail(String stage, Audit audit) {
     var partition = output.source().partition();
     var headers = new ArrayList<RecordHeader>(output.headers().size() + 3);
     headers.addAll(output.headers());
-    headers.add(
-        header(
-            SourceRecordIds.HEADER,
-            SourceRecordIds.encoded(
-                partition.topic(),
-                partition.number(),
-                Result.offsets(output.sources()),
-                output.ordinal())));
+    headers.add(header(SourceRecordIds.HEADER, idOf(output)));
     headers.add(header(SourceRecordIds.STAGE_HEADER, stage));
     if (output.lookBack().length > 0) {
       headers.add(
@@ -45,6 +41,18 @@ public record AuditTrail(String stage, Audit audit) {
                   partition.topic(), partition.number(), output.lookBack(), 0)));
     }
     return output.withHeaders(headers);
+  }
+
+  private static String idOf(OutputRecord output) {
+    var partition = output.source().partition();
+    if (output.source() instanceof TimerRecord timer) {
+      var id = TimerId.of(timer.key(), timer.name(), timer.time());
+      return new TimerOutputId(
+              partition.topic(), partition.number(), id, timer.offset(), output.ordinal())
+          .encoded();
+    }
+    return SourceRecordIds.encoded(
+        partition.topic(), partition.number(), Result.offsets(output.sources()), output.ordinal());
   }
 
   /** One audit record per rule that ended input records of a batch; none if auditing is off. */

@@ -51,12 +51,14 @@ record BatchOffsets(AssignedPartitions partitions) {
    * has dead letters, and its records were in a transaction with dead letters that Kafka rejected.
    */
   boolean needsOwnTransaction(ProcessedBatch batch) {
+    if (!batch.hasPoisonRecord()) {
+      return false;
+    }
     long offset = batch.inFlight().firstRecord().offset();
-    return batch.hasPoisonRecord()
-        && partitions
-            .find(batch.inFlight())
-            .filter(partition -> partition.failures().separatesDeadLetterAt(offset))
-            .isPresent();
+    return partitions
+        .find(batch.inFlight())
+        .filter(partition -> partition.failures().separatesDeadLetterAt(offset))
+        .isPresent();
   }
 
   /**

@@ -160,7 +160,14 @@ public final class Committer {
       metrics.recordCommit(transaction.startedAt(), at, now);
     }
     for (var batch : transaction.batches()) {
-      metrics.recordAge(batch.inFlight().firstRecord().timestamp(), at, now);
+      if (batch.inFlight().isDueWork()) {
+        transactions
+            .partitions
+            .find(batch.inFlight())
+            .ifPresent(state -> state.calls.due.committed());
+      } else {
+        metrics.recordAge(batch.inFlight().firstRecord().timestamp(), at, now);
+      }
       metrics.recordCommittedBatch(
           batch.inFlight().batch().size(),
           batch.outputCount(),

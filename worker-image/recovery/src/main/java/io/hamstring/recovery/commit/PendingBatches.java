@@ -110,7 +110,7 @@ public final class PendingBatches {
   }
 
   private void count(ProcessedBatch batch, int sign) {
-    records += sign * batch.inFlight().batch().size();
+    records += sign * batch.records();
     outputBytes += sign * batch.outputBytes();
     retainedBytes += sign * batch.retainedBytes();
     quickBytes += sign * batch.quickBytes();
@@ -190,9 +190,7 @@ public final class PendingBatches {
   int requeueAbortedBatches() {
     int dropped = 0;
     var toReprocess = new TreeSet<Partition>();
-    var batches = abortedBatches();
-    for (int i = batches.size() - 1; i >= 0; i--) {
-      var batch = batches.get(i);
+    for (var batch : abortedBatches().reversed()) {
       if (!isCurrent(batch)) {
         dropped++;
         continue;
@@ -211,8 +209,13 @@ public final class PendingBatches {
   /** Reprocesses all uncommitted batches of a partition. They must not be in a transaction. */
   void reprocess(PartitionState partition) {
     var batches = remove(batch -> batch.inFlight().partition().equals(partition.partition));
+
     partition
-        .requeue(batches.stream().map(ProcessedBatch::inFlight).toList())
+        .requeue(
+            batches.stream()
+                .map(ProcessedBatch::inFlight)
+                .filter(batch -> !batch.isDueWork())
+                .toList())
         .ifPresent(position -> seek.accept(partition.partition, position));
   }
 

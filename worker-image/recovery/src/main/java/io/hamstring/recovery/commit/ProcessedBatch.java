@@ -73,6 +73,13 @@ public record ProcessedBatch(
         retainedBytes);
   }
 
+  /**
+   * What the record limits of transactions count: the input records, or the outputs of due work.
+   */
+  int records() {
+    return inFlight.isDueWork() ? Math.max(1, outputCount) : inFlight.batch().size();
+  }
+
   /** The memory of the outputs and state changes. */
   long memory() {
     return outputBytes + retainedBytes;

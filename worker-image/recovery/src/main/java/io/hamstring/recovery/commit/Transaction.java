@@ -150,7 +150,7 @@ public final class Transaction {
     if (processedBatch.hasPoisonRecord()) {
       withPoisonRecords.add(inFlightBatch.partition());
     }
-    records += inFlightBatch.batch().size();
+    records += processedBatch.records();
     bytes += processedBatch.outputBytes();
     memory += processedBatch.memory();
     full = !groupCommit.enabled();
@@ -217,7 +217,7 @@ public final class Transaction {
     }
     var inFlightBatch = processedBatch.inFlight();
     return groupCommit.enabled()
-        && records + inFlightBatch.batch().size() <= groupCommit.maxRecords()
+        && records + processedBatch.records() <= groupCommit.maxRecords()
         && bytes + processedBatch.outputBytes() <= groupCommit.maxBytes()
         && epochs.getOrDefault(inFlightBatch.partition(), inFlightBatch.epoch())
             == inFlightBatch.epoch();
@@ -329,7 +329,7 @@ public final class Transaction {
     return startedAt;
   }
 
-  /** The number of input records. */
+  /** The sum of {@link ProcessedBatch#records}. */
   long records() {
     return records;
   }

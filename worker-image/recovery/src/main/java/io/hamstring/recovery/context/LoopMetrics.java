@@ -25,6 +25,9 @@ import java.util.concurrent.TimeUnit;
 /** Counters and latencies for the worker's report. Used by the loop thread only. */
 public final class LoopMetrics {
 
+  /** The rule of a late record that was dead-lettered or skipped. */
+  public static final String LATE_RULE = "late";
+
   private static final int RECOVERIES_KEPT = 32;
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int MAX_REASON_LENGTH = 300;
@@ -163,10 +166,15 @@ public final class LoopMetrics {
         invalid++;
         lastBrokenRule = Details.bounded(recordWithoutOutput.rule());
       }
-      case DEAD_LETTERED -> deadLettered++;
-      case SKIPPED -> skipped++;
+      case DEAD_LETTERED -> deadLettered += isLate(recordWithoutOutput) ? 0 : 1;
+      case SKIPPED -> skipped += isLate(recordWithoutOutput) ? 0 : 1;
       case DELIVERED -> recordsOut++;
     }
+  }
+
+  /** Late records have their own counter, because trials and alerts take these for failures. */
+  private static boolean isLate(RecordWithoutOutput givenUp) {
+    return givenUp.rule().equals(LATE_RULE);
   }
 
   public void recordPoisonRecord(RejectedRecord rejected) {

@@ -45,6 +45,18 @@ public sealed interface WorkerEvent {
 
   record StateLost(StateReport.Loss loss) implements WorkerEvent {}
 
+  /**
+   * A timer has failed.
+   *
+   * @param detail names the timer and the error
+   * @param thrown null if Kafka has refused the timer's output
+   */
+  record TimerFailed(Partition partition, String detail, boolean blocks, Throwable thrown)
+      implements WorkerEvent {}
+
+  /** A timer is removed without firing, because a replay request skips it. */
+  record TimerSkipped(Partition partition, String timer) implements WorkerEvent {}
+
   /** A state store cannot be restored, written or enlarged. */
   record StateProblem(Partition partition, String detail) implements WorkerEvent {}
 

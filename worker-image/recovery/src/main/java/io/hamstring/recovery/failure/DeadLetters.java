@@ -3,6 +3,7 @@ package io.hamstring.recovery.failure;
 import io.hamstring.contract.RemoteFailure;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.DeadLetterHeaders;
+import io.hamstring.contract.records.TimeHeader;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.partition.RecordFailure;
 import io.hamstring.stage.InputRecord;
@@ -86,6 +87,9 @@ final class DeadLetters {
     var reason = failure.reason();
 
     var headers = new ArrayList<>(record.headers());
+    // With this header, a republished record would look like a sort's output that goes back in
+    // time.
+    headers.removeIf(header -> header.name().equals(TimeHeader.NAME));
     addHeader(headers, DeadLetterHeaders.BODY, DeadLetterHeaders.WHOLE);
     addHeader(headers, DeadLetterHeaders.STAGE, stage);
 

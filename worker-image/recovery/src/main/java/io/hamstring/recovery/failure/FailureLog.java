@@ -6,6 +6,7 @@ import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.partition.Call;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.RecordFailure;
+import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
@@ -68,21 +69,44 @@ public final class FailureLog {
             first.partition(), first.offset(), call.records.size(), deadline));
   }
 
+  /** Logs that due work blocks its partition. The delay of its retries limits the rate. */
+  void logDueWork(Partition partition, String detail) {
+    events.accept(new WorkerEvent.StateProblem(partition, detail));
+  }
+
+  /** Logs a timer's failure. If the timer blocks, the delay of its retries limits the rate. */
+  void logTimer(Partition partition, String detail, boolean blocks, Throwable thrown) {
+    if (admits(thrown, blocks)) {
+      events.accept(new WorkerEvent.TimerFailed(partition, detail, blocks, shortened(thrown)));
+    }
+  }
+
+  void logSkippedTimer(Partition partition, String timer) {
+    events.accept(new WorkerEvent.TimerSkipped(partition, timer));
+  }
+
   public void log(RecordFailure failure, String reaction) {
     log(failure, reaction, false);
   }
 
-  private void log(RecordFailure failure, String reaction, boolean isImportant) {
+  /** Counts a failure, and returns whether it is logged. */
+  private boolean admits(Throwable thrown, boolean isImportant) {
     if (context.nanos() - periodEndsAt >= 0) {
       periodEndsAt = context.nanos() + PERIOD.toNanos();
       logged = 0;
     }
     boolean isNew =
-        failure.thrown() != null
-            && kinds.size() < MAX_KINDS
-            && kinds.add(FailureCause.signature(failure.thrown()));
+        thrown != null && kinds.size() < MAX_KINDS && kinds.add(FailureCause.signature(thrown));
     if (logged >= MAX_PER_PERIOD && !isNew && !isImportant) {
       omitted++;
+      return false;
+    }
+    logged++;
+    return true;
+  }
+
+  private void log(RecordFailure failure, String reaction, boolean isImportant) {
+    if (!admits(failure.thrown(), isImportant)) {
       return;
     }
     var record = failure.record();
@@ -94,7 +118,6 @@ public final class FailureLog {
             Details.bounded(failure.reason()),
             shortened(failure.thrown()),
             omitted));
-    logged++;
     omitted = 0;
   }
 
@@ -106,9 +129,9 @@ public final class FailureLog {
       return thrown;
     }
     Throwable copy = null;
-    for (int i = chain.size() - 1; i >= 0; i--) {
-      copy = new Shortened(Details.bounded(chain.get(i).toString()), copy);
-      copy.setStackTrace(chain.get(i).getStackTrace());
+    for (var cause : chain.reversed()) {
+      copy = new Shortened(Details.bounded(cause.toString()), copy);
+      copy.setStackTrace(cause.getStackTrace());
     }
     return copy;
   }

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.failure;
 
 import io.hamstring.contract.FailureKind;
+import io.hamstring.contract.report.Details;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
@@ -18,6 +19,7 @@ import io.hamstring.recovery.commit.TransactionBuilder;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.LoopMetrics;
 import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.CallOutcome;
 import io.hamstring.recovery.partition.InFlightBatch;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.partition.RecordFailure;
@@ -28,6 +30,10 @@ import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
+import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.DueRecord;
+import io.hamstring.stage.internal.TimerRecord;
+import io.hamstring.stage.internal.TimerStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,6 +104,13 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
         && !isHeldByRollout(partition, record);
   }
 
+  /** Neither {@code onPoison.maxConsecutive} nor a rollout holds back a late record. */
+  private boolean canGiveUp(PartitionState partition, RecordFailure failure) {
+    return failure.isLate()
+        ? partitions.settings.givesUpRecords()
+        : canGiveUp(partition, failure.record());
+  }
+
   @Override
   public boolean isHeldByRollout(PartitionState partition, InputRecord record) {
     return partition.checkpoint.unprovenSuccessor().isPresent()
@@ -136,7 +149,8 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
 
   @Override
   public void giveUp(PartitionState partitionState, InFlightBatch batch, RecordFailure failure) {
-    var nothing = new Result.Builder().build(partitionState.checkpoint.latestState());
+    var unchanged = partitionState.calls.due.withClock(partitionState.checkpoint.latestState());
+    var nothing = new Result.Builder().build(unchanged);
     if (failure.record() instanceof UnreadableRecords unreadable
         && !mayOmit(partitionState, batch, unreadable)) {
       log.logBlockWithSkip(partitionState, failure, unreadable.endOffset());
@@ -174,15 +188,14 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
         result.rejectedRecords().stream()
             .map(one -> new RecordFailure(one.record(), one.reason(), one.cause(), 1))
             .toList();
-    boolean isUnbroken = failures.size() == batch.batch().size();
+    var faults = failures.stream().filter(one -> !one.isLate()).toList();
+    boolean isUnbroken = faults.size() == batch.batch().size();
     boolean passes =
-        canGiveUp(partitionState, failures.get(0).record())
+        canGiveUp(partitionState, (faults.isEmpty() ? failures : faults).getFirst())
             && partitionState.series.allows(batch.batch(), failures)
-            && failures.stream()
-                .allMatch(
-                    one ->
-                        trialAllows(partitionState, one.record(), isUnbroken)
-                            && refusalOf(one).isEmpty());
+            && faults.stream()
+                .allMatch(one -> trialAllows(partitionState, one.record(), isUnbroken))
+            && failures.stream().allMatch(one -> refusalOf(one).isEmpty());
     if (batch.batch().size() > 1 && !passes) {
       partitionState.calls.passSingly();
       return;
@@ -200,7 +213,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
       List<RecordFailure> failures,
       boolean isExplicit,
       boolean isQuick) {
-    if (!canGiveUp(partitionState, failures.get(0).record())) {
+    if (!canGiveUp(partitionState, failures.get(0))) {
       var code = isExplicit ? ProblemCode.EXPLICIT_REJECTION : ProblemCode.BAD_RECORD;
       block(partitionState, failures.get(0), code);
       return;
@@ -284,6 +297,54 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
   }
 
   /**
+   * Handles a failed call without records, or Kafka's refusal of its output. Nothing is given up,
+   * because there is no input record that a dead letter could replay.
+   *
+   * @param thrown null for a refusal
+   */
+  public void dueWorkFailed(PartitionState partition, String reason, Throwable thrown) {
+    boolean isCrash = thrown != null && FailureCause.of(thrown) == FailureCause.CRASH;
+    if (partition.timers.areEnabled()) {
+      var wait = partition.timers.failure(reason, context.now());
+      // A call with several timers does not show which of them has failed.
+      var detail =
+          partition.calls.due.maxEntries() > 1 ? "a timer fails: " + reason : wait.detail();
+      boolean blocks = partition.calls.due.failed(wait, isCrash, context.nanos());
+      log.logTimer(partition.partition, Details.bounded(detail), blocks, thrown);
+      return;
+    }
+    var detail =
+        "a buffered record is due, but cannot be written: %s. It is retried, and skipping input records does not help"
+            .formatted(reason);
+    var wait =
+        PartitionWait.of(
+            ProblemCode.DUE_WORK_FAILED, partition.offset.stateOffset(), detail, context.now());
+    if (partition.calls.due.failed(wait, isCrash, context.nanos())) {
+      log.logDueWork(partition.partition, wait.detail());
+    }
+  }
+
+  /** Begins and ends the waits of due work that no call decides, and logs each new one. */
+  public void reviewDueWork(PartitionState partition) {
+    var begun = partition.calls.due.reviewWaits(context::now);
+    if (begun != null) {
+      log.logDueWork(partition.partition, begun.detail());
+    }
+  }
+
+  /** The outcome of a call that removes the next timer, if a replay request skips that timer. */
+  public Optional<CallOutcome> skipTimer(PartitionState partition, StateSnapshot state) {
+    var timer = partition.timers.skipped().orElse(null);
+    if (timer == null) {
+      return Optional.empty();
+    }
+    log.logSkippedTimer(partition.partition, partition.timers.next().orElseThrow().describe());
+    var result = new Result.Builder().build(TimerStore.without(state, timer.key(), timer.name()));
+    return Optional.of(
+        new CallOutcome(List.of(new CallOutcome.Part(0, result, false)), null, 0, true, 0));
+  }
+
+  /**
    * Retries blocking records as soon as the trial releases them, skipping up to 30 s of backoff.
    */
   public void retryAfterTrial(long now) {
@@ -309,7 +370,9 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
 
     for (var failure : failures) {
       log.log(failure, hasDeadLetterTopic ? "is sent to the dead-letter topic" : "is skipped");
-      metrics.recordPoisonRecord(new RejectedRecord(failure.record(), failure.reason()));
+      if (!failure.isLate()) {
+        metrics.recordPoisonRecord(new RejectedRecord(failure.record(), failure.reason()));
+      }
       if (hasDeadLetterTopic) {
         additionalRecords.add(deadLetters.of(failure));
       }
@@ -317,7 +380,7 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
           new RecordWithoutOutput(
               failure.record(),
               hasDeadLetterTopic ? RecordOutcome.DEAD_LETTERED : RecordOutcome.SKIPPED,
-              "poison"));
+              failure.isLate() ? LoopMetrics.LATE_RULE : "poison"));
     }
     additionalRecords.addAll(auditTrail.auditRecords(withoutOutput));
     return new ProcessedBatch(
@@ -385,6 +448,14 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
         && !(failure instanceof OutputRecordRejectedException)) {
       return;
     }
+    if (failure instanceof OutputRecordRejectedException rejected
+        && (rejected.source() instanceof DueRecord || rejected.source() instanceof TimerRecord)) {
+      var name = rejected.source().partition();
+      partitions
+          .find(name, aborted.epochs().get(name))
+          .ifPresent(partition -> dueOutputRefused(partition, rejected));
+      return;
+    }
     if (aborted.hasPoisonRecord()) {
       separateDeadLetters(aborted);
       boolean isShared = aborted.batches().size() > 1 || aborted.offsets().size() > 1;
@@ -397,6 +468,18 @@ public final class PoisonRecordHandler implements AbortHandler, FailurePolicy.Po
     } else {
       deadLettersRefused(aborted.batches().get(0));
     }
+  }
+
+  private void dueOutputRefused(PartitionState partition, OutputRecordRejectedException rejected) {
+    transactions.reprocess(partition);
+    var source = rejected.source();
+    var output =
+        source instanceof TimerRecord ? "its output" : "the record from offset " + source.offset();
+    dueWorkFailed(
+        partition,
+        "the topic %s refuses %s: %.300s; if it is too large, raise the topic's max.message.bytes and the producer's max.request.size"
+            .formatted(rejected.topic(), output, rejected.getMessage()),
+        null);
   }
 
   private void separateDeadLetters(Transaction aborted) {

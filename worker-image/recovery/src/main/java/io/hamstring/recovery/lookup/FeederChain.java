@@ -63,12 +63,17 @@ final class FeederChain {
   private void update(List<Feeder> feeders) {
     awaitsList = false;
     if (!feeders.equals(followers.stream().map(follower -> follower.feeder).toList())) {
+      input.forgetUnfetched();
       followers =
           feeders.stream()
               .map(
                   feeder -> new FeederFollower(feeder, client, context, input::holdAgain, onChange))
               .toList();
     }
+  }
+
+  boolean isEmpty() {
+    return followers.isEmpty();
   }
 
   /** Starts the checks that are due. */

@@ -4,11 +4,13 @@ import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.StateUsage;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.settings.Feeder;
+import io.hamstring.recovery.client.ConsumerClient;
 import io.hamstring.recovery.client.FeederClient;
 import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.context.LoopContext;
 import io.hamstring.recovery.context.WorkerEvent;
 import io.hamstring.recovery.partition.AssignedPartitions;
+import io.hamstring.recovery.partition.PartitionState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +44,6 @@ public final class LookupManager {
   private final FeederChain feeders;
   private final TableTasks tasks;
   private final LookupReporter reporter;
-  private long releasedPoll = -1;
 
   /**
    * Creates the manager without connecting to Kafka.
@@ -102,6 +103,16 @@ public final class LookupManager {
   }
 
   /**
+   * Lets the rest of a partition's input wait for the feeders in Kafka. Must be called right before
+   * the partition is paused for lack of room.
+   */
+  public void queueIsFull(PartitionState partition, ConsumerClient consumer) {
+    if (!feeders.isEmpty()) {
+      input.holdUnfetched(partition, consumer);
+    }
+  }
+
+  /**
    * Starts the end offset checks and table reads that are due. Then releases the input records for
    * which all tables are up to date.
    */
@@ -117,8 +128,7 @@ public final class LookupManager {
     for (var table : tables) {
       released = Math.min(released, table.releasedPoll());
     }
-    if (released != releasedPoll) {
-      releasedPoll = released;
+    if (released != input.releasedPoll()) {
       input.release(released);
     }
   }
@@ -166,7 +176,7 @@ public final class LookupManager {
     if (tables.isEmpty()) {
       return null;
     }
-    input.release(releasedPoll);
+    input.release(input.releasedPoll());
     var report = reporter.report(tables, state);
     var reason =
         report

@@ -10,6 +10,7 @@ import io.hamstring.recovery.partition.CallAdmission;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Partition;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -46,6 +47,9 @@ final class Backpressure {
   /** The memory of the state stores and the lookup tables. */
   private final LongSupplier storedBytes;
 
+  /** Runs right before a partition is paused for lack of room. */
+  private final BiConsumer<PartitionState, ConsumerClient> onFull;
+
   private final int ownQueueRecords;
 
   /** Maximum number of bytes for fetched records and their results. */
@@ -59,7 +63,9 @@ final class Backpressure {
       LoopMetrics metrics,
       AssignedPartitions assignedPartitions,
       TransactionBuilder transactionBuilder,
-      LongSupplier storedBytes) {
+      LongSupplier storedBytes,
+      BiConsumer<PartitionState, ConsumerClient> onFull) {
+    this.onFull = onFull;
     this.context = context;
     this.metrics = metrics;
     this.storedBytes = storedBytes;
@@ -98,6 +104,9 @@ final class Backpressure {
               || partitionState.input.delaysFetches()
               || isFull(partitionState, maxQueueRecords, maxQueueBytes);
       if (pause != partitionState.input.isPaused()) {
+        if (pause && !partitionState.input.delaysFetches()) {
+          onFull.accept(partitionState, consumerClient);
+        }
         partitionState.input.setPaused(pause);
         (pause ? toPause : toResume).add(partitionState.partition);
       }

@@ -3,6 +3,7 @@ package io.hamstring.recovery.loop;
 import io.hamstring.recovery.commit.AuditTrail;
 import io.hamstring.recovery.commit.ProcessedBatch;
 import io.hamstring.recovery.commit.TransactionBuilder;
+import io.hamstring.recovery.failure.FailureCause;
 import io.hamstring.recovery.failure.FailurePolicy;
 import io.hamstring.recovery.failure.PoisonRecordHandler;
 import io.hamstring.recovery.partition.AssignedPartitions;
@@ -65,6 +66,34 @@ final class CallResults implements OutcomeHandler {
     }
   }
 
+  /** Handles a call without records that has returned. */
+  void dueCallEnded(PartitionState partition, Call call, CallOutcome outcome) {
+    var batch = partition.calls.dueCallEnded(call, outcome);
+    var failure = outcome.failure();
+    if (policy.isOutage(outcome)) {
+      // A service that limits its rate may never accept that many timers at once.
+      partition.calls.due.narrow();
+      if (policy.postpone(partition, call, outcome)) {
+        outage.postpone(partition, outcome);
+      }
+      return;
+    }
+    if (call.isProbe()) {
+      outage.resume(partition);
+      partition.waits.serviceIsBack();
+      partition.failures().endBackoff();
+    }
+    if (failure == null) {
+      succeeded(partition, batch, outcome.parts().getFirst().result(), false);
+    } else if (failure instanceof StateLimitException && partition.timers.areEnabled()) {
+      if (!partition.calls.due.narrow()) {
+        stateManager.limitReached(partition, 1);
+      }
+    } else {
+      poisonRecords.dueWorkFailed(partition, FailureCause.describe(failure), failure);
+    }
+  }
+
   /** Whether {@link #collect} has something to do. */
   boolean hasFinishedCalls() {
     return partitions.settings.hasKeyLanes()
@@ -94,7 +123,8 @@ final class CallResults implements OutcomeHandler {
 
   @Override
   public void succeeded(
-      PartitionState partition, InFlightBatch batch, Result<?> result, boolean isQuick) {
+      PartitionState partition, InFlightBatch batch, Result<?> returned, boolean isQuick) {
+    var result = partition.progress.accept(batch, returned);
     if (result.rejectedRecords().isEmpty() || batch.isReplay()) {
       var audit = auditTrail.auditRecords(result.recordsWithoutOutput());
       var processed = new ProcessedBatch(batch, result, audit, List.of());

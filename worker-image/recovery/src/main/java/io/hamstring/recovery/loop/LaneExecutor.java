@@ -18,9 +18,11 @@ import io.hamstring.recovery.partition.CallScheduler;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.recovery.state.StateManager;
-import io.hamstring.stage.Partition;
+import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.DueCall;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Runs the stage's processor on the records of all partitions, with one call at a time per lane. A
@@ -119,8 +121,11 @@ final class LaneExecutor implements RunningBatches {
   }
 
   private void callCancelled(Call call, Duration deadline) {
-    policy.callCancelled(call, deadline);
-    slowCalls.callCancelled(call);
+    // LongCalls has already reported a call without records, and its timeout blocks the partition.
+    if (!call.isDueWork()) {
+      policy.callCancelled(call, deadline);
+      slowCalls.callCancelled(call);
+    }
   }
 
   /** Returns null if there is currently no slow call to report. */
@@ -169,7 +174,9 @@ final class LaneExecutor implements RunningBatches {
       if (turn == null) {
         return;
       }
-      if (!policy.decideWithoutCall(turn.partition(), turn.call())) {
+      if (turn.call().isDueWork()) {
+        startWithoutRecords(turn.partition(), turn.call(), now);
+      } else if (!policy.decideWithoutCall(turn.partition(), turn.call())) {
         start(turn.partition(), turn.call(), now);
       }
       if (!settings.isBlocking()) {
@@ -194,36 +201,67 @@ final class LaneExecutor implements RunningBatches {
     var batch =
         partition.calls.startCall(call, poisonRecords.canGiveUpAnyOf(partition, call.records), now);
     rateLimit.started(call.records.size());
-    var name = partition.partition;
     var state = stateManager.stateForBatch(partition);
     long maxBytes = memory.maxOutputBytesOfCall(transactions.sizeLimit().groupCommit());
     boolean passesRejections = poisonRecords.passesRejections(partition, call.records);
     policy.callStarted(call);
     partitions.keyFormats.adoptFrom(partitions.all());
+    run(call, () -> caller.call(call, batch, state, maxBytes, passesRejections));
+  }
+
+  private void startWithoutRecords(PartitionState partition, Call call, long now) {
+    var none = partition.calls.startCall(call, false, now);
+    var state = (StateSnapshot) stateManager.stateForBatch(partition);
+    var sizeLimit = transactions.sizeLimit();
+    int maxEntries = Math.min(sizeLimit.batchRecords(), sizeLimit.groupCommit().maxRecords());
+    maxEntries = Math.clamp(maxEntries, 1, partition.calls.due.maxEntries());
+    if (rateLimit.isEnabled() && partition.timers.areEnabled()) {
+      maxEntries =
+          partition.calls.due.countDueTimers(Math.min(maxEntries, rateLimit.available(now)));
+      rateLimit.started(maxEntries);
+    }
+    var due =
+        new DueCall(
+            call.partition,
+            partition.calls.due.dueBefore(),
+            maxEntries,
+            memory.maxOutputBytesOfCall(sizeLimit.groupCommit()),
+            caller.shouldStop(call),
+            none.topicId());
+    partitions.keyFormats.adoptFrom(partitions.all());
+    var skipped = poisonRecords.skipTimer(partition, state);
+    run(call, () -> skipped.orElseGet(() -> caller.callWithoutRecords(call, none, due, state)));
+  }
+
+  private void run(Call call, Supplier<CallOutcome> stage) {
     if (!settings.isBlocking()) {
-      callEnded(name, call, caller.call(call, batch, state, maxBytes, passesRejections));
+      callEnded(call, stage.get());
       return;
     }
     Runnable task =
         () -> {
           call.stack = context.stackOfThisThread();
-          var outcome = caller.call(call, batch, state, maxBytes, passesRejections);
+          var outcome = stage.get();
           call.stack = null;
-          context.post(() -> callEnded(name, call, running.ended(call, outcome)));
+          context.post(() -> callEnded(call, running.ended(call, outcome)));
         };
     running.started(call, context.submitBatch(task));
   }
 
-  private void callEnded(Partition name, Call call, CallOutcome outcome) {
+  private void callEnded(Call call, CallOutcome outcome) {
     long now = context.nanos();
     rateLimit.notStarted(call.records.size() - outcome.passedRecords());
-    var partition = partitions.callReturned(name, call).orElse(null);
+    var partition = partitions.callReturned(call.partition, call).orElse(null);
     if (partition == null) {
       metrics.recordStaleBatches(1);
       return;
     }
     metrics.recordBatch(outcome.lastBatchNanos(), now);
-    results.callEnded(partition, call, outcome, now);
-    slowCalls.callEnded(partition, call, outcome);
+    if (call.isDueWork()) {
+      results.dueCallEnded(partition, call, outcome);
+    } else {
+      results.callEnded(partition, call, outcome, now);
+      slowCalls.callEnded(partition, call, outcome);
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.hamstring.contract.report.Diagnostics;
 import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.SlowCalls;
+import io.hamstring.contract.report.TimeReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.Memory;
@@ -59,6 +60,7 @@ final class LatestWorkerReport {
   private final Backpressure backpressure;
   private final Supplier<List<WorkerProblem>> problems;
   private final Supplier<SlowCalls> slowCalls;
+  private final Supplier<TimeReport> time;
   private final StateManager stateManager;
   private final DeliveryCheck deliveryCheck;
   private final Instant startedAt;
@@ -85,8 +87,10 @@ final class LatestWorkerReport {
       StateManager stateManager,
       DeliveryCheck deliveryCheck,
       Supplier<SlowCalls> slowCalls,
+      Supplier<TimeReport> time,
       Supplier<List<WorkerProblem>> problems) {
     this.slowCalls = slowCalls;
+    this.time = time;
     this.problems = problems;
     this.stateManager = stateManager;
     this.deliveryCheck = deliveryCheck;
@@ -116,7 +120,8 @@ final class LatestWorkerReport {
   void publish() {
     publishedAt = context.nanos();
     var usage = stateManager.usage();
-    var extensions = new ReportExtensions(usage, null, lookup.report(usage), slowCalls.get());
+    var extensions =
+        new ReportExtensions(usage, null, lookup.report(usage), slowCalls.get(), time.get());
     latest = report(true, extensions);
     latestIfNotLive = report(false, extensions);
   }

@@ -55,6 +55,9 @@ final class LongCalls {
   }
 
   private static String nameOf(Call call) {
+    if (call.isDueWork()) {
+      return "the stage's call for the due timers or buffered records of " + call.partition;
+    }
     var first = call.firstRecord();
     return "the stage's call with %d record(s) from offset %d of %s"
         .formatted(call.records.size(), first.offset(), first.partition());

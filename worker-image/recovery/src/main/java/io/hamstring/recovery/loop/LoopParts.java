@@ -36,6 +36,7 @@ import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.state.ChangelogAbortHandler;
 import io.hamstring.recovery.state.StateManager;
+import io.hamstring.recovery.time.TimeManager;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.internal.CallGuard;
 import java.util.List;
@@ -55,6 +56,7 @@ final class LoopParts {
   final Committer committer;
   final StateManager stateManager;
   final LookupManager lookup;
+  final TimeManager time;
   final LaneExecutor executor;
   final ProcessingStep processing;
   final Backpressure backpressure;
@@ -116,6 +118,13 @@ final class LoopParts {
     stateManager =
         new StateManager(stage, processor, context, clients, partitions, lookup::bytes, events);
 
+    time =
+        new TimeManager(
+            stage,
+            context,
+            partitions,
+            OutputLimit.of(settings.kafka()).maxRequestBytes(),
+            () -> stateManager.report().lateEvents());
     transactions =
         new TransactionBuilder(
             groupCommit,
@@ -176,6 +185,7 @@ final class LoopParts {
             stateManager,
             new AddedPartitionsCheck(stage.onStateMismatch(), context, partitions, events),
             lookup,
+            time,
             executor,
             outage,
             poisonRecords,
@@ -184,7 +194,12 @@ final class LoopParts {
             committer);
     backpressure =
         new Backpressure(
-            context, metrics, partitions, transactions, () -> stateBytes() + lookup.bytes());
+            context,
+            metrics,
+            partitions,
+            transactions,
+            () -> stateBytes() + lookup.bytes(),
+            lookup::queueIsFull);
     poller =
         new Poller(
             context,
@@ -193,6 +208,7 @@ final class LoopParts {
             partitions,
             startOffsets,
             lookup,
+            time,
             metrics,
             () -> clients.topicExists(stage.inputs().getFirst()),
             () -> !executor.isIdle() || transactions.isFull());
@@ -255,6 +271,7 @@ final class LoopParts {
             stateManager,
             deliveryCheck,
             executor::slowCalls,
+            time::report,
             () ->
                 Stream.of(
                         clients.writeProblems().stream(),

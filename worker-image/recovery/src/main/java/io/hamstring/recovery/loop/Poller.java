@@ -12,6 +12,7 @@ import io.hamstring.recovery.context.RecoveryTracker;
 import io.hamstring.recovery.lookup.LookupManager;
 import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.StartOffsetResolver;
+import io.hamstring.recovery.time.TimeManager;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -48,6 +49,7 @@ final class Poller {
   private final AssignedPartitions partitions;
   private final StartOffsetResolver startOffsets;
   private final LookupManager lookup;
+  private final TimeManager time;
   private final LoopMetrics metrics;
   private final Supplier<Boolean> connectionCheck;
   private final BooleanSupplier isBusy;
@@ -68,6 +70,7 @@ final class Poller {
       AssignedPartitions partitions,
       StartOffsetResolver startOffsets,
       LookupManager lookup,
+      TimeManager time,
       LoopMetrics metrics,
       Supplier<Boolean> connectionCheck,
       BooleanSupplier isBusy) {
@@ -77,6 +80,7 @@ final class Poller {
     this.partitions = partitions;
     this.startOffsets = startOffsets;
     this.lookup = lookup;
+    this.time = time;
     this.metrics = metrics;
     this.connectionCheck = connectionCheck;
     this.isBusy = isBusy;
@@ -105,7 +109,7 @@ final class Poller {
       if (recoveryTracker.isStable()) {
         checkConnectionIfSilent(consumer.get());
       }
-      var pollResult = poll(consumer.get(), timeout);
+      var pollResult = time.polled(poll(consumer.get(), timeout));
       readAhead.polled(pollResult);
       partitions.addRecords(pollResult, context.nanos());
       lookup.polled(pollResult);

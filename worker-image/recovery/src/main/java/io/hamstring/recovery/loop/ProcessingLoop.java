@@ -5,6 +5,7 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.contract.settings.Feeder;
+import io.hamstring.contract.settings.TimeChain;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.recovery.client.ClientFactory;
 import io.hamstring.recovery.client.ConsumerClient;
@@ -59,8 +60,8 @@ public final class ProcessingLoop implements Runnable {
     if (isStateful && stage.isCustom() && stage.inputs().size() > 1 && !stage.statePerInput()) {
       throw new IllegalArgumentException(
           ("inputs: the stateful stage reads the topics %1$s, which do not share their state, even"
-                  + " for the same key. Merge them in a stateless stage with inputs: {topics: [%1$s]}"
-                  + " that forwards each record with its key, and read only that stage (see \"Merge two"
+                  + " for the same key. Merge them in a stage of type repartition with inputs:"
+                  + " {topics: [%1$s]}, and read only that stage (see \"Merge two"
                   + " topics\" in operator/docs/state.md). If separate state is intended, set"
                   + " statePerInput: true, or call statePerInput() in the library")
               .formatted(String.join(", ", stage.inputs())));
@@ -130,6 +131,15 @@ public final class ProcessingLoop implements Runnable {
    */
   public void waitFor(Supplier<Optional<List<Feeder>>> feeders, FeederClient client) {
     parts.lookup.waitFor(feeders, client);
+  }
+
+  /**
+   * Makes the worker take part in a sorted chain. Call it before {@link #run}.
+   *
+   * @param chain returns the stage's current part without blocking, or nothing if that is unknown
+   */
+  public void follow(Supplier<Optional<TimeChain>> chain) {
+    parts.time.follow(chain);
   }
 
   /** Passes single measurements to {@code observer}. Call it before {@link #run}. */
@@ -275,7 +285,10 @@ public final class ProcessingLoop implements Runnable {
       parts.processing.advance();
     }
     // What events have finished must not wait for new records.
-    parts.poller.pollOrWait(handledEvents ? Duration.ZERO : parts.lookup.limitWait(pollTimeout()));
+    parts.poller.pollOrWait(
+        handledEvents
+            ? Duration.ZERO
+            : parts.time.limitWait(parts.lookup.limitWait(pollTimeout())));
     parts.processing.advance();
     // Only at the end: pausing costs a request to the client thread, and batches that were
     // processed at once free the queues.

@@ -15,6 +15,7 @@ import io.hamstring.recovery.partition.AssignedPartitions;
 import io.hamstring.recovery.partition.Intake;
 import io.hamstring.recovery.partition.StartOffsetResolver;
 import io.hamstring.recovery.state.StateManager;
+import io.hamstring.recovery.time.TimeManager;
 
 /**
  * The work between two polls: restoring state, starting stage calls and committing their results.
@@ -29,6 +30,7 @@ record ProcessingStep(
     StateManager stateManager,
     AddedPartitionsCheck addedPartitions,
     LookupManager lookup,
+    TimeManager time,
     LaneExecutor executor,
     ProcessorOutage outage,
     PoisonRecordHandler poisonRecords,
@@ -50,6 +52,7 @@ record ProcessingStep(
 
   private void processAndCommit(ConsumerClient consumer) {
     long now = context.nanos();
+    time.advance(consumer);
     startOffsets.requestIfNeeded(consumer, now);
     if (startOffsets.mustCheckTopics()) {
       return;
@@ -62,6 +65,7 @@ record ProcessingStep(
     poisonRecords.checkDeadLetterTopic(now);
     poisonRecords.retryAfterTrial(now);
     for (var state : partitions.all()) {
+      poisonRecords.reviewDueWork(state);
       state
           .input
           .dropCorruptBatch()

@@ -1,8 +1,9 @@
 package io.hamstring.recovery.loop;
 
 /**
- * Limits how many records start per second. The token bucket holds one record plus 50 ms worth of
- * records, so that a late loop iteration does not reduce the rate. Used by the loop thread only.
+ * Limits how many records and timers start per second. The token bucket holds one record plus 50 ms
+ * worth of records, so that a late loop iteration does not reduce the rate. Used by the loop thread
+ * only.
  */
 final class RateLimit {
 
@@ -23,9 +24,13 @@ final class RateLimit {
     this.filledAt = now;
   }
 
+  boolean isEnabled() {
+    return perNano != 0;
+  }
+
   /** How many records may start now. */
   int available(long now) {
-    if (perNano == 0) {
+    if (!isEnabled()) {
       return Integer.MAX_VALUE;
     }
     if (now - filledAt > 0) {

@@ -13,11 +13,16 @@ import io.hamstring.recovery.partition.OutputKeyFormats;
 import io.hamstring.recovery.partition.PartitionSettings;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.PartialResult;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
+import io.hamstring.stage.StateSnapshot;
 import io.hamstring.stage.internal.CallGuard;
+import io.hamstring.stage.internal.DueCall;
+import io.hamstring.stage.internal.DueProcessor;
+import io.hamstring.stage.internal.TimerStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -74,7 +79,7 @@ record StageCaller(
    */
   CallOutcome call(
       Call call, Batch all, Object stageState, long maxOutputBytes, boolean passesRejections) {
-    BooleanSupplier shouldStop = () -> call.shouldStop() || isStopping.getAsBoolean();
+    var shouldStop = shouldStop(call);
     JoinedResult earlier = null;
     var state = stageState;
     long startedAt = context.nanos();
@@ -95,7 +100,10 @@ record StageCaller(
       boolean mayContinue = to < all.size() && hasPassed && hasTime;
       bytes += last.outputBytes();
       boolean isFull = bytes >= maxOutputBytes;
-      if (!mayContinue || isFull || shouldStop.getAsBoolean()) {
+      if (!mayContinue
+          || isFull
+          || shouldStop.getAsBoolean()
+          || hasTimerBefore(last, all.records().get(to))) {
         return outcome(earlier, from, last, hasPassed, now - batchStartedAt);
       }
       earlier = (earlier == null ? new JoinedResult(all.size()) : earlier).add(last.result());
@@ -103,6 +111,48 @@ record StageCaller(
       batchStartedAt = now;
       from = to;
     }
+  }
+
+  private static boolean hasTimerBefore(Attempt done, InputRecord next) {
+    return done.result().state() instanceof StateSnapshot store
+        && TimerStore.isDueBefore(store, next);
+  }
+
+  /**
+   * Processes due entries of the store. The outcome has one part without records, or a failure.
+   *
+   * @param none the call's empty batch
+   */
+  CallOutcome callWithoutRecords(Call call, Batch none, DueCall due, StateSnapshot state) {
+    long startedAt = context.nanos();
+    try {
+      var stage = DueProcessor.of(processor).orElseThrow();
+      var result =
+          guard
+              .run(
+                  none,
+                  () -> call.isCancelled,
+                  () -> new PartialResult<>(stage.processDue(due, state), 0, null))
+              .result();
+      if (result.state().totals().checksum() == state.totals().checksum()) {
+        throw new IllegalStateException("the stage has not processed its due entry");
+      }
+      // The producer checks the sizes, because the outputs can still lose headers.
+      var refusal = keyFormats.refusalOf(result.outputs());
+      if (refusal.isPresent()) {
+        throw refusal.get();
+      }
+      var part = new CallOutcome.Part(0, result, false);
+      return new CallOutcome(List.of(part), null, 0, true, context.nanos() - startedAt);
+    } catch (Exception | LinkageError | StackOverflowError | AssertionError failure) {
+      return new CallOutcome(
+          List.of(), failure, 0, isReadyAfter(failure), context.nanos() - startedAt);
+    }
+  }
+
+  /** Whether the call should return as soon as it can. */
+  BooleanSupplier shouldStop(Call call) {
+    return () -> call.shouldStop() || isStopping.getAsBoolean();
   }
 
   /**
@@ -253,11 +303,13 @@ record StageCaller(
         parts.add(new CallOutcome.Part(last.records(), last.result(), false));
       }
     }
-    boolean isReady =
-        last.failure() == null
-            || FailureCause.of(last.failure()) != FailureCause.OUTAGE
-            || isProcessorReady();
-    return new CallOutcome(parts, last.failure(), last.failedRecords(), isReady, lastNanos);
+    return new CallOutcome(
+        parts, last.failure(), last.failedRecords(), isReadyAfter(last.failure()), lastNanos);
+  }
+
+  /** Whether the processor is ready after a call. The failure can be null. */
+  private boolean isReadyAfter(Throwable failure) {
+    return failure == null || FailureCause.of(failure) != FailureCause.OUTAGE || isProcessorReady();
   }
 
   private boolean spansSeveralBatches(int records) {

@@ -36,8 +36,8 @@ public final class AddedPartitionsCheck {
 
   private static final String GROWN =
       "the topic %s has grown from %d to %d partitions, so keys have moved to partitions that do"
-          + " not have their state. For exact results, repartition upstream: add a stateless stage"
-          + " that reads the topic from the beginning and forwards each record with its key, and"
+          + " not have their state. For exact results, add a stage of type repartition"
+          + " that reads the topic from the beginning, and"
           + " read only that stage. This rebuilds the state from the retained records and repeats"
           + " their outputs; a rewind alone is not exact. With keepState in spec.replays or"
           + " onStateMismatch(KEEP) in the library, the moved keys continue with empty state";

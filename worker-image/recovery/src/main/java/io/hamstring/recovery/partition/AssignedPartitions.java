@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -44,6 +45,8 @@ public final class AssignedPartitions {
   /** A local counter that increases with every change of the assignment. */
   private long latestEpoch;
 
+  private Consumer<PartitionState> preparation = _ -> {};
+
   public AssignedPartitions(
       PartitionSettings settings,
       OutputKeyFormats keyFormats,
@@ -58,6 +61,11 @@ public final class AssignedPartitions {
     this.newCrashTracker = newCrashTracker;
     this.version = version;
     this.scheduler = new CallScheduler(partitions.values(), settings);
+  }
+
+  /** Sets what happens to each added partition before anything can be committed for it. */
+  public void prepareWith(Consumer<PartitionState> action) {
+    preparation = action;
   }
 
   public long latestEpoch() {
@@ -101,6 +109,7 @@ public final class AssignedPartitions {
               newCrashTracker.get(),
               new StateCheckpoint(partition, version, initialState.get(), settings.hasLookBack()));
       state.calls.setIntake(scheduler.intake());
+      preparation.accept(state);
       var earlier = unassigned.remove(partition);
       if (earlier != null) {
         state.calls.follow(earlier);

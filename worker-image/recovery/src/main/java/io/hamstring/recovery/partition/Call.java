@@ -1,13 +1,15 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
  * Consecutive records of one lane (a partition, or a key with {@code parallelRecords}) that one
- * thread passes to the stage. The records stay queued until their outcome is accepted. Used by the
- * loop thread, except for {@link #shouldStop}, {@link #isCancelled} and {@link #stack}.
+ * thread passes to the stage, or no record at all for {@link DueWork}. The records stay queued
+ * until their outcome is accepted. Used by the loop thread, except for {@link #shouldStop}, {@link
+ * #isCancelled} and {@link #stack}.
  */
 public final class Call {
 
@@ -21,6 +23,7 @@ public final class Call {
     FINISHED
   }
 
+  public final Partition partition;
   public final List<InputRecord> records;
 
   /**
@@ -64,11 +67,17 @@ public final class Call {
 
   private volatile boolean shouldStop;
 
-  Call(List<InputRecord> records, long number, String key) {
+  Call(Partition partition, List<InputRecord> records, long number, String key) {
+    this.partition = partition;
     this.records = records;
 
     this.number = number;
     this.key = key;
+  }
+
+  /** Whether the call has no records, because it is for {@link DueWork}. */
+  public boolean isDueWork() {
+    return records.isEmpty();
   }
 
   public InputRecord firstRecord() {

@@ -52,6 +52,11 @@ public final class CallAdmission {
    * @param maxRecords the maximum number of records in a new call
    */
   Call next(int maxReach, int maxRecords, long now) {
+    if (partition.calls.due.holdsRecords()) {
+      return mayCallWithoutRecords(now)
+          ? partition.lanes.withoutRecords(partition.partition)
+          : null;
+    }
     int reach = Math.min(maxReach, reach(now));
     if (partition.calls.intake() == Intake.GAPS) {
       reach = Math.min(reach, partition.lanes.upToLastStarted());
@@ -63,8 +68,20 @@ public final class CallAdmission {
     if (!settings.hasKeyLanes() && !partition.queue().isEmpty()) {
       end = Math.min(end, partition.failures().nextFailingAfter(partition.queue().peek()));
     }
-    end = Math.min(end, partition.tableHold.end());
-    return partition.lanes.next(reach, callSize(maxRecords), Math.min(end, checkedEnd), now);
+    end = Math.min(end, Math.min(partition.tableHold.end(), partition.progress.end()));
+    return partition.lanes.next(
+        partition.partition, reach, callSize(maxRecords), Math.min(end, checkedEnd), now);
+  }
+
+  /**
+   * Whether a call for due work can start. A record that blocks the partition does not delay it.
+   */
+  boolean mayCallWithoutRecords(long now) {
+    return partition.calls.due.mayStart(now)
+        && mayCall()
+        && partition.lanes.running() == 0
+        && !isAtLimit()
+        && !partition.crashTracker.isAttempting();
   }
 
   /** How many calls from the head of the queue can start. */
@@ -107,8 +124,8 @@ public final class CallAdmission {
 
   /**
    * The number of records for the next call. A call on a processing thread can get several batches,
-   * or one batch above the configured size, unless the partition is replaying, retrying or
-   * committing record by record.
+   * and any call can get one grown batch, unless the partition is replaying, retrying or committing
+   * record by record.
    */
   private int callSize(int maxRecords) {
     if (settings.hasKeyLanes() || partition.failures().of(partition.queue().peek()).isPresent()) {
@@ -122,16 +139,16 @@ public final class CallAdmission {
     int most = settings.growsBatches() ? callSize.records() : MAX_CALL_RECORDS;
     return isHealthy
             && size == settings.batchSize()
-            && settings.isBlocking()
+            && (settings.isBlocking() || settings.growsBatches())
             && settings.allowsPartialBatches()
         ? Math.max(size, Math.min(most, Math.min(maxRecords, uncommittedLimit())))
         : size;
   }
 
-  /** Whether the first queued record was in a call during which the stage's process crashed. */
+  /** Whether the next record or timer was in a call during which the stage's process crashed. */
   boolean mustRunAlone() {
     var first = partition.failures().of(partition.queue().peek()).orElse(null);
-    return first != null && first.crashes() > 0;
+    return (first != null && first.crashes() > 0) || partition.calls.due.mustRunAlone();
   }
 
   private boolean isBackingOff(long now) {
@@ -140,6 +157,9 @@ public final class CallAdmission {
 
   /** Whether a call can start, without considering which keys are busy. */
   boolean isDue(int maxRecords, long now) {
+    if (partition.calls.due.holdsRecords()) {
+      return mayCallWithoutRecords(now);
+    }
     var queue = partition.queue();
     if (queue.isEmpty() || queue.peek().offset() >= checkedEnd || reach(now) == 0) {
       return false;
@@ -160,9 +180,12 @@ public final class CallAdmission {
 
   /**
    * The time until an incomplete batch must start or a blocked partition must be rechecked; {@code
-   * Long.MAX_VALUE} if the queue is empty.
+   * Long.MAX_VALUE} if there is no work.
    */
   long nanosUntilDue(long now) {
+    if (partition.calls.due.holdsRecords()) {
+      return mayCallWithoutRecords(now) ? 0 : CHECK_INTERVAL.toNanos();
+    }
     if (partition.queue().isEmpty()) {
       return Long.MAX_VALUE;
     }
@@ -179,6 +202,7 @@ public final class CallAdmission {
         && !partition.isReplaying()
         && !partition.queue().isEmpty()
         && !partition.load().hasUncommittedBatches()
+        && !partition.calls.due.holdsRecords()
         && isFree(now);
   }
 
@@ -195,7 +219,8 @@ public final class CallAdmission {
   private boolean mayCall() {
     return lifecycle.phase() != PartitionPhase.DRAINING
         && partition.isActive()
-        && !partition.tableHold.holdsFirstRecord();
+        && !partition.tableHold.holdsFirstRecord()
+        && !partition.progress.isPaced();
   }
 
   private boolean awaitsCommit() {

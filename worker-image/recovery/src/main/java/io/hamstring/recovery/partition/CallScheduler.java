@@ -55,8 +55,8 @@ public final class CallScheduler {
   private Intake intake = Intake.ALL;
 
   /**
-   * The partition whose next record is suspected of crashing a worker and is attempted alone, or
-   * null.
+   * The partition whose next record or timer is suspected of crashing a worker and is attempted
+   * alone, or null.
    */
   private PartitionState suspect;
 
@@ -105,8 +105,8 @@ public final class CallScheduler {
   }
 
   /**
-   * Selects a partition whose first record is suspected of crashing a worker, and starts an attempt
-   * on that record once no call is running. No other batch runs during the attempt, so that a crash
+   * Selects a partition whose next record or timer is suspected of crashing a worker, and starts an
+   * attempt on it once no call is running. No other batch runs during the attempt, so that a crash
    * has a single possible cause. Between two attempts, the other partitions are processed.
    *
    * @param isIdle whether no call is running
@@ -114,19 +114,20 @@ public final class CallScheduler {
   public void chooseSuspect(boolean isIdle, long now) {
     if (suspect == null) {
       suspect =
-          partitions.stream()
-              .filter(state -> state.admission.hasSuspect(now))
-              .min(NEXT_FIRST)
-              .orElse(null);
+          partitions.stream().filter(state -> hasSuspect(state, now)).min(NEXT_FIRST).orElse(null);
     }
-    if (suspect == null || suspect.crashTracker.isAttempting()) {
+    if (suspect == null || suspect.crashTracker.hasAttempt()) {
       return;
     }
-    if (!suspect.admission.hasSuspect(now)) {
+    if (!hasSuspect(suspect, now)) {
       suspect = null;
     } else if (isIdle) {
-      suspect.crashTracker.choose();
+      suspect.crashTracker.choose(suspect.calls.due.hasDueTimer() ? suspect.timers.nextId() : "");
     }
+  }
+
+  private static boolean hasSuspect(PartitionState state, long now) {
+    return state.admission.hasSuspect(now) || state.calls.due.hasSuspect(now);
   }
 
   /**
@@ -150,7 +151,7 @@ public final class CallScheduler {
     withoutThread = 0;
     for (var state : partitions) {
       withoutThread += state.lanes.running() == 0 ? 1 : 0;
-      if (state.load().queued() > 0 && hasTurn(state)) {
+      if ((state.load().queued() > 0 || state.calls.due.isDue()) && hasTurn(state)) {
         (state.admission.mustRunAlone() ? alone : candidates).add(state);
       }
     }
@@ -175,7 +176,8 @@ public final class CallScheduler {
       }
     }
     if (timestampOrder != null && suspect == null) {
-      return oldest(maxRecords, now);
+      var due = dueWork(now);
+      return due == null ? oldest(maxRecords, now) : due;
     }
     return inTurn(freeThreads, maxRecords, maxReach, now);
   }
@@ -201,6 +203,16 @@ public final class CallScheduler {
         state.admission.lastTurn = ++turns;
         lastChosen = state;
         return new Turn(state, call);
+      }
+    }
+    return null;
+  }
+
+  /** With {@code oldestFirst}, due work precedes the records of all partitions. */
+  private Turn dueWork(long now) {
+    for (var state : partitions) {
+      if (state.admission.mayCallWithoutRecords(now)) {
+        return new Turn(state, state.lanes.withoutRecords(state.partition));
       }
     }
     return null;

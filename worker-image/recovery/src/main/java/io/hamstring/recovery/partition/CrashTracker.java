@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * version of the program that has not tried the record gets new attempts. Used by the loop thread
  * only.
  *
+ * <p>A due timer counts like a record, and its attempts are committed with its ID.
+ *
  * <p>A kill or a lost membership during such an attempt counts too, because the next owner cannot
  * tell them from a crash. The limits assume that {@code groupCommit.maxRecords} is not above its
  * default.
@@ -39,6 +41,10 @@ public final class CrashTracker {
   private int crashes;
   private int failedAttempts;
   private long recordOffset;
+
+  /** The ID of the timer that the attempts belong to; empty if they belong to a record. */
+  private String timer = "";
+
   private List<String> triedBy = List.of();
 
   /** The previous owner cannot have processed more records than these, or reached this offset. */
@@ -58,10 +64,14 @@ public final class CrashTracker {
     this.maxAttempts = maxAttempts;
   }
 
-  /** Starts at a committed offset, in a log whose readable records end before {@code end}. */
-  void continueFrom(CrashMark mark, long offset, long end) {
+  /**
+   * Starts at a committed offset, in a log whose readable records end before {@code end}.
+   *
+   * @param hasTimers whether the previous owner may have fired timers, which requires no records
+   */
+  void continueFrom(CrashMark mark, long offset, long end, boolean hasTimers) {
     int crashed = mark.owner().isEmpty() || isOwn(mark) ? 0 : 1;
-    crashes = offset >= end ? 0 : Math.min(MAX_CRASHES, mark.crashes() + crashed);
+    crashes = offset >= end && !hasTimers ? 0 : Math.min(MAX_CRASHES, mark.crashes() + crashed);
     failedAttempts = crashes == 0 ? 0 : mark.failedAttempts() + (mark.isAttempting() ? crashed : 0);
     triedBy = failedAttempts == 0 ? List.of() : mark.triedBy();
     if (failedAttempts > 0 && !triedBy.contains(version.get())) {
@@ -70,6 +80,7 @@ public final class CrashTracker {
     }
     suspectRecords = crashes == 0 ? 0 : UNCOMMITTED_RECORDS[crashes - 1];
     suspectUntil = end;
+    timer = failedAttempts == 0 ? "" : mark.timer();
     recordOffset = mark.recordOffset() < 0 ? offset : mark.recordOffset();
     startCommitted = false;
     isAttemptCommitted = false;
@@ -77,17 +88,27 @@ public final class CrashTracker {
 
   /** Attempts belong to one record, which may have been deleted or passed since. */
   void nextRecordIs(long offset) {
-    if (offset != recordOffset) {
-      recordOffset = offset;
-      failedAttempts = 0;
-      triedBy = List.of();
+    if (offset != recordOffset && timer.isEmpty()) {
+      forgetAttempts();
     }
+    recordOffset = offset;
+  }
+
+  private void forgetAttempts() {
+    failedAttempts = 0;
+    triedBy = List.of();
   }
 
   private CrashMark mark(String owner, boolean isAttempting) {
     return isAttempting || failedAttempts > 0
         ? new CrashMark(
-            owner, crashes, failedAttempts, isAttempting, recordOffset, withOwnVersion())
+            owner,
+            crashes,
+            failedAttempts,
+            isAttempting,
+            timer.isEmpty() ? recordOffset : -1,
+            withOwnVersion(),
+            timer)
         : new CrashMark(owner, crashes, 0, false, -1);
   }
 
@@ -120,8 +141,16 @@ public final class CrashTracker {
     return followsCrash() ? UNCOMMITTED_RECORDS[crashes] : Integer.MAX_VALUE;
   }
 
-  /** Begins an attempt. No other batch may run while {@link #isAttempting} is true. */
-  void choose() {
+  /**
+   * Begins an attempt. No other batch may run while {@link #hasAttempt} is true.
+   *
+   * @param dueTimer the ID of the timer to attempt, or empty for the next record
+   */
+  void choose(String dueTimer) {
+    if (!dueTimer.equals(timer)) {
+      timer = dueTimer;
+      forgetAttempts();
+    }
     chosen = true;
   }
 
@@ -132,6 +161,11 @@ public final class CrashTracker {
 
   /** Whether a crash could count against the next record. */
   boolean isAttempting() {
+    return hasAttempt() && timer.isEmpty();
+  }
+
+  /** Whether a crash could count against the next record or timer. */
+  boolean hasAttempt() {
     return chosen || isAttemptCommitted;
   }
 
@@ -140,8 +174,14 @@ public final class CrashTracker {
     return !chosen && isAttemptCommitted;
   }
 
+  /** Whether the next record has crashed a worker in each attempt. */
   boolean hasNoAttemptsLeft() {
-    return isSuspect() && failedAttempts >= maxAttempts;
+    return hasNoAttemptsLeftFor("");
+  }
+
+  /** Whether the timer with this ID has crashed a worker in each attempt. */
+  boolean hasNoAttemptsLeftFor(String dueTimer) {
+    return isSuspect() && failedAttempts >= maxAttempts && dueTimer.equals(timer);
   }
 
   int attempts() {
@@ -165,6 +205,11 @@ public final class CrashTracker {
     return startCommitted && (!isSuspect() || mayTry || hasNoAttemptsLeft());
   }
 
+  /** Whether the next owner would notice a crash of the next timer. */
+  boolean mayFireTimer() {
+    return startCommitted && (!isSuspect() || (chosen && isAttemptCommitted));
+  }
+
   /** The mark that must be committed before a batch can start, if any. */
   Optional<CrashMark> markToCommit() {
     return !startCommitted || chosen != isAttemptCommitted
@@ -177,9 +222,16 @@ public final class CrashTracker {
     return mark(process, chosen);
   }
 
-  /** The mark of a later offset. */
-  CrashMark markAt(long offset) {
-    boolean isPassed = offset >= suspectUntil || suspectRecords <= 0;
+  /**
+   * The mark of a later offset. A record keeps its failed attempts until it has been passed.
+   *
+   * @param hasDueTimer whether a timer remains that the previous owner may have fired
+   */
+  CrashMark markAt(long offset, boolean hasDueTimer) {
+    if (failedAttempts > 0 && timer.isEmpty() && offset <= recordOffset) {
+      return mark(process, false);
+    }
+    boolean isPassed = (offset >= suspectUntil && !hasDueTimer) || suspectRecords <= 0;
     return new CrashMark(process, isPassed ? 0 : crashes, 0, false, -1);
   }
 

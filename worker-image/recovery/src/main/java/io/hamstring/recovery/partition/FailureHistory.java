@@ -25,15 +25,13 @@ import java.util.TreeMap;
 public final class FailureHistory {
 
   /** The retry delay for a record that blocks its partition. */
-  private static final Backoff WHILE_BLOCKED =
-      new Backoff(Duration.ofSeconds(5), Duration.ofSeconds(30));
+  static final Backoff WHILE_BLOCKED = new Backoff(Duration.ofSeconds(5), Duration.ofSeconds(30));
 
   /**
    * The retry delay for a blocking record that crashes a container on each attempt. The maximum is
    * the time after which the kubelet resets its restart backoff.
    */
-  private static final Backoff WHILE_CRASHING =
-      new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(10));
+  static final Backoff WHILE_CRASHING = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(10));
 
   private static final long NONE = -1;
 
@@ -43,6 +41,8 @@ public final class FailureHistory {
    * An entry remains even after its record was given up.
    */
   public final Map<Lane, NavigableMap<Long, Run>> runs = new HashMap<>();
+
+  final DueRetries dueRetries = new DueRetries();
 
   /** The failing records by offset. */
   private final TreeMap<Long, FailingRecord> records = new TreeMap<>();
@@ -175,14 +175,24 @@ public final class FailureHistory {
   /**
    * Forgets the failures of all records up to {@code lastOffset}, and ends the partition's backoff.
    * Called when these records leave the queue, with a result or because they were given up.
+   *
+   * @param lastOffset -1 after a call without records, which changes nothing
    */
   void passed(long lastOffset) {
-    isRetrying = false;
-    isPaused = false;
-    outages = 0;
+    if (lastOffset == NONE) {
+      return;
+    }
+    endBackoff();
     if (!records.isEmpty()) {
       records.headMap(lastOffset, true).clear();
     }
+  }
+
+  /** Ends the partition's backoff, because the stage has answered a call. */
+  public void endBackoff() {
+    isRetrying = false;
+    isPaused = false;
+    outages = 0;
   }
 
   /**

@@ -85,6 +85,9 @@ public final class GivenUpSeries {
    * records, and the program version that has reached the limit, if any.
    */
   public SeriesMark markAfter(SeriesMark before, Batch batch, List<RecordFailure> givenUp) {
+    if (batch.records().isEmpty()) {
+      return before;
+    }
     var after = counts(Counts.before(before.count(), before), batch, givenUp);
     var limited = isOwn(before) ? "" : before.limited();
     boolean isAtLimit = limit > 0 && after.last() >= limit;
@@ -101,6 +104,10 @@ public final class GivenUpSeries {
 
   /** Updates the count. Must be called before the batch is added to the uncommitted batches. */
   void batchFinished(Batch batch, List<RecordFailure> givenUp) {
+    if (batch.records().isEmpty()) {
+      latest = current();
+      return;
+    }
     latest = counts(current(), batch, givenUp);
     boolean followsLimit = hasBatch ? extendsEarlierSeries : committed.get().hasReachedLimit();
     extendsEarlierSeries = followsLimit && latest.last() > batch.size();
@@ -126,14 +133,16 @@ public final class GivenUpSeries {
   /**
    * Computes the number of consecutive given-up records through a batch, starting from {@code
    * before}. It iterates over the batch rather than over {@code givenUp}, because a stage can
-   * report its rejections in any order.
+   * report its rejections in any order. A late record counts as processed.
    */
   private Counts counts(Counts before, Batch batch, List<RecordFailure> givenUp) {
     if (limit == 0 || givenUp.isEmpty()) {
       return Counts.NONE;
     }
     var isUnproven = new HashMap<Long, Boolean>();
-    givenUp.forEach(failure -> isUnproven.put(failure.record().offset(), failure.isUnproven()));
+    givenUp.stream()
+        .filter(failure -> !failure.isLate())
+        .forEach(failure -> isUnproven.put(failure.record().offset(), failure.isUnproven()));
     int count = before.last();
     int highest = 0;
     boolean hasUnproven = before.hasUnproven();

@@ -7,13 +7,15 @@ import io.hamstring.stage.Partition;
 import java.util.Collections;
 
 /**
- * A batch between the queue and the commit.
+ * A batch between the queue and the commit. The batch of a call for {@link DueWork} is empty.
  *
  * @param epoch assignment epoch of the partition when the batch was created
  * @param isReplay whether it only rebuilds the state and its output is not written
  * @param bytes memory that its records use
  * @param createdAt monotonic time in nanoseconds
  * @param hasRecords false for the copy {@link #withoutRecords}
+ * @param timers the number of timers that the call has fired. It can be too low, but not 0, if the
+ *     timers have set new ones.
  */
 public record InFlightBatch(
     Batch batch,
@@ -22,7 +24,8 @@ public record InFlightBatch(
     boolean isReplay,
     long bytes,
     long createdAt,
-    boolean hasRecords) {
+    boolean hasRecords,
+    int timers) {
 
   public InFlightBatch(
       Batch batch,
@@ -31,15 +34,25 @@ public record InFlightBatch(
       boolean isReplay,
       long bytes,
       long createdAt) {
-    this(batch, epoch, nextPosition, isReplay, bytes, createdAt, true);
+    this(batch, epoch, nextPosition, isReplay, bytes, createdAt, true, 0);
+  }
+
+  public boolean isDueWork() {
+    return batch.records().isEmpty();
+  }
+
+  /** The number of records or timers, any of which may crash the worker. */
+  int recordsAndTimers() {
+    return batch.size() + timers;
   }
 
   public InputRecord firstRecord() {
     return batch.records().get(0);
   }
 
+  /** The offset of the last record, or -1 if there is none. */
   public long lastOffset() {
-    return batch.records().get(batch.size() - 1).offset();
+    return isDueWork() ? -1 : batch.records().get(batch.size() - 1).offset();
   }
 
   /** A copy that frees the memory of its records: the first one stands in for all others. */
@@ -52,7 +65,8 @@ public record InFlightBatch(
         isReplay,
         bytes,
         createdAt,
-        false);
+        false,
+        timers);
   }
 
   /** Where the records after the first one begin. */

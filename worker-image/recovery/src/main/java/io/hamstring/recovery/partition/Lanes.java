@@ -1,6 +1,7 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.Partition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -126,7 +127,7 @@ final class Lanes {
    * @param size the maximum number of records in a new call
    * @param end new calls get only records before this offset
    */
-  Call next(int reach, int size, long end, long now) {
+  Call next(Partition partition, int reach, int size, long end, long now) {
     while (!backingOff.isEmpty() && now - backingOff.peek().retryAt >= 0) {
       makeReady(backingOff.poll());
     }
@@ -135,17 +136,30 @@ final class Lanes {
         && records < queue.size()
         && queue.get(records).offset() < end
         && failing.size() < maxFailing) {
-      add(queue.look(records, size, end));
+      add(partition, queue.look(records, size, end));
     }
     var oldest = ready.peek();
     return oldest != null && oldest.number - calls.getFirst().number < reach ? oldest : null;
   }
 
-  private void add(List<InputRecord> next) {
+  /**
+   * A call without records, in front of all others. No call may be running. One that is waiting is
+   * dropped, and its records get a new call later.
+   */
+  Call withoutRecords(Partition partition) {
+    dropAll();
+    add(partition, List.of());
+    return ready.peek();
+  }
+
+  private void add(Partition partition, List<InputRecord> next) {
     var key = byKey ? next.getFirst().key() : null;
     var call =
         new Call(
-            next, nextNumber++, key == null ? null : new String(key, StandardCharsets.ISO_8859_1));
+            partition,
+            next,
+            nextNumber++,
+            key == null ? null : new String(key, StandardCharsets.ISO_8859_1));
     calls.addLast(call);
     records += next.size();
     var previous = call.key == null ? null : lastOfLane.put(call.key, call);

@@ -9,6 +9,7 @@ import java.util.Optional;
  */
 public final class PartitionCalls {
 
+  public final DueWork due;
   private final PartitionState state;
   private final PartitionSettings settings;
   private final PartitionLifecycle lifecycle;
@@ -31,6 +32,7 @@ public final class PartitionCalls {
     this.lifecycle = lifecycle;
     this.callSize = callSize;
     this.lanes = state.lanes;
+    this.due = new DueWork(state, settings);
     this.outcomes = new OrderedOutcomes(state, settings, callSize);
   }
 
@@ -83,7 +85,10 @@ public final class PartitionCalls {
           state.partition + " cannot start a call while it is " + state.phase());
     }
     lanes.started(call, state.waits.waitsForService(), now);
-    state.queue().restartWait();
+    // A call ends at the next timer, and the rest of its records must not wait for a batch again.
+    if (!call.isDueWork() && !state.timers.areEnabled()) {
+      state.queue().restartWait();
+    }
     var committed = state.offset.inputPosition();
     return new Batch(state.partition, call.records, committed.topicId(), committed, mayReject);
   }
@@ -107,6 +112,13 @@ public final class PartitionCalls {
     outcomes.callEnded(call, outcome, next, handler, now);
   }
 
+  /** Ends a call without records, and returns the batch for its result. */
+  public InFlightBatch dueCallEnded(Call call, CallOutcome outcome) {
+    lanes.finish(call, outcome, 0);
+    lanes.removeFirst(1);
+    return due.batchOf(call, outcome);
+  }
+
   /** Whether a record after this call has a result. */
   public boolean hasResultBehind(Call call) {
     return lanes.hasResultBehind(call);
@@ -127,7 +139,7 @@ public final class PartitionCalls {
    * or Kafka has refused its output. Returns that failure.
    */
   public Optional<RecordFailure> withdrawIfHopeless(Call call) {
-    if (lanes.records() > 1 || !state.hasState()) {
+    if (lanes.records() != 1 || !state.hasState()) {
       return Optional.empty();
     }
     var record = call.firstRecord();

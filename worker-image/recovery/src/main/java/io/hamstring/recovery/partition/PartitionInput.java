@@ -119,7 +119,7 @@ public final class PartitionInput {
    */
   public Optional<Position> cutQueue() {
     int kept = Math.max(1, state.lanes.running() > 0 ? state.lanes.records() : 0);
-    if (state.canProcess() || queue.size() <= kept) {
+    if ((state.canProcess() && !state.calls.due.isBlocked()) || queue.size() <= kept) {
       return Optional.empty();
     }
     if (state.lanes.records() > kept) {

@@ -65,13 +65,13 @@ public final class PartitionLoad {
     return !uncommitted.isEmpty();
   }
 
-  /** The number of records in uncommitted batches. */
+  /** The number of records and fired timers in uncommitted batches. */
   int processedRecords() {
     return uncommitted.records();
   }
 
   /** The oldest record in memory that is not committed. */
   public Optional<InputRecord> oldestUncommitted() {
-    return Optional.ofNullable(uncommitted.isEmpty() ? queue.peek() : uncommitted.first());
+    return Optional.ofNullable(uncommitted.first() == null ? queue.peek() : uncommitted.first());
   }
 }

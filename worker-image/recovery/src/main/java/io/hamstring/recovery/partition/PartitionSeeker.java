@@ -253,6 +253,8 @@ final class PartitionSeeker {
     start(consumer, state, decision, verified.get().ranges().get(state.partition).end());
     state.checkpoint.found(committed, snapshot);
     state.partitionCount.found(snapshot);
+    state.progress.found(
+        committed, snapshot.clusterId(), snapshot.topic(state.partition.topic()).id());
     if (!state.isNew()) {
       suspectEnds.remove(state);
     }

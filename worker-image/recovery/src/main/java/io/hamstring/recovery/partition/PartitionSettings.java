@@ -10,7 +10,9 @@ import io.hamstring.stage.OffsetStoringProcessor;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.DueProcessor;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * How the records of each partition are divided into calls.
@@ -25,8 +27,10 @@ import java.time.Duration;
  * @param storesDeliveries whether each offset says how far the stage has delivered its records
  * @param hasLookBack whether earlier records are replayed to fill the state
  * @param checksPartitionCount whether added input partitions block the stage. This applies to the
- *     stores of custom stages, because the state of built-in stages covers only the recent past.
+ *     stores of custom stages and sorts. The state of other built-in stages covers only the recent
+ *     past.
  * @param threads how many calls the worker runs at the same time
+ * @param dueWork supplies the stage's due work. The loop asks for it several times per turn.
  */
 public record PartitionSettings(
     String group,
@@ -41,7 +45,8 @@ public record PartitionSettings(
     boolean hasLookBack,
     boolean checksPartitionCount,
     int threads,
-    OnPoison onPoison) {
+    OnPoison onPoison,
+    DueProcessor.Wrapper dueWork) {
 
   /** Only the worker applies this default, so that it is not part of a stage's version. */
   private static final int DEFAULT_MAX_CONSECUTIVE = 100;
@@ -62,6 +67,7 @@ public record PartitionSettings(
             && !batch.timeout().equals(BatchSettings.DEFAULT_LIMITS.timeout());
     boolean hasKeyLanes = stage.recordLimits().isParallel();
     boolean mayGrow = batch.hasDefaultSize() && !hasKeyLanes;
+    var due = DueProcessor.of(processor);
     return new PartitionSettings(
         stage.group(),
         batch.size(),
@@ -74,9 +80,20 @@ public record PartitionSettings(
         !hasKeyLanes && (stage.oldestFirst() || stage.type() == StageType.LOGSERVER),
         processor instanceof OffsetStoringProcessor,
         processor.lookBack() > 0,
-        stage.isCustom() && processor.initialState() instanceof StateSnapshot,
+        due.isPresent() || (stage.isCustom() && processor.initialState() instanceof StateSnapshot),
         hasKeyLanes ? stage.recordLimits().parallelRecords() : stage.concurrency(),
-        stage.onPoison());
+        stage.onPoison(),
+        processor instanceof DueProcessor.Wrapper wrapper ? wrapper : () -> due);
+  }
+
+  /** The stage's due work. A sidecar has some only once it has announced timers. */
+  public Optional<DueProcessor> dueProcessor() {
+    return dueWork.dueProcessor();
+  }
+
+  /** See {@link DueProcessor#lateness}; zero if the stage has no due work. */
+  public Duration lateness() {
+    return dueProcessor().map(DueProcessor::lateness).orElse(Duration.ZERO);
   }
 
   /**

@@ -33,6 +33,7 @@ public final class PartitionState {
   public final PartitionInput input;
   public final PartitionCalls calls;
   public final PartitionWaits waits;
+  public final PartitionTimers timers;
   final PartitionCount partitionCount;
   final Lanes lanes;
   final CallAdmission admission;
@@ -43,6 +44,7 @@ public final class PartitionState {
   private final PartitionLoad load;
   private final RecordQueue queue = new RecordQueue();
   public final TableHold tableHold = new TableHold(queue);
+  public final PartitionProgress progress = new PartitionProgress(this);
   private final UncommittedBatches uncommitted = new UncommittedBatches();
 
   PartitionState(
@@ -67,6 +69,7 @@ public final class PartitionState {
     this.lanes = new Lanes(queue, failures, settings);
     this.input = new PartitionInput(this, settings, uncommitted);
     this.calls = new PartitionCalls(this, settings, lifecycle, callSize);
+    this.timers = new PartitionTimers(this, settings);
     this.waits = new PartitionWaits(this, settings, lifecycle, callSize);
     this.load = new PartitionLoad(queue, lanes, uncommitted, settings.hasKeyLanes());
     this.admission = new CallAdmission(this, settings, lifecycle, callSize);
@@ -139,7 +142,7 @@ public final class PartitionState {
 
   /** Whether nothing prevents the partition from processing its records. */
   public boolean canProcess() {
-    return isActive() && !failures.isRetrying();
+    return isActive() && !failures.isRetrying() && !progress.isPaced();
   }
 
   /**
@@ -151,7 +154,8 @@ public final class PartitionState {
     offset.continueFrom(committedAt, offsetMetadata);
     commits.continueUpTo(end);
     input.continueFrom(committedAt);
-    crashTracker.continueFrom(offsetMetadata.crashMark(), committedAt.offset(), end);
+    crashTracker.continueFrom(
+        offsetMetadata.crashMark(), committedAt.offset(), end, timers.areEnabled());
     located();
     if (failures.isRewoundTo(committedAt.offset())) {
       forgetFailures();
@@ -164,7 +168,7 @@ public final class PartitionState {
   /** Starts from {@code chosen} after this position has been committed. */
   void startAt(Position chosen, OffsetMetadata offsetMetadata) {
     input.startAt(chosen);
-    crashTracker.continueFrom(offsetMetadata.crashMark(), chosen.offset(), chosen.offset());
+    crashTracker.continueFrom(offsetMetadata.crashMark(), chosen.offset(), chosen.offset(), false);
     offset.startAt(chosen, offsetMetadata);
     located();
     forgetFailures();
@@ -302,7 +306,8 @@ public final class PartitionState {
     checkpoint.commit(newStageState);
     uncommitted.removeFirst(inFlightBatch);
     offset.batchCommitted(inFlightBatch);
-    crashTracker.recordsCommitted(inFlightBatch.batch().size());
+    crashTracker.recordsCommitted(inFlightBatch.recordsAndTimers());
+    timers.committed(inFlightBatch);
     commits.batchCommitted();
   }
 
@@ -311,6 +316,7 @@ public final class PartitionState {
     input.offsetCommitted();
     crashTracker.committed(offset.metadata().crashMark());
     commits.offsetCommitted();
+    progress.offsetCommitted(to);
     checkpoint.offsetCommitted(to);
     waits.offsetCommitted(offset.committed().offset());
   }

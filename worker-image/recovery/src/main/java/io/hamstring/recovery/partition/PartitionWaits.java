@@ -108,6 +108,23 @@ public final class PartitionWaits {
     state.input.setCorrupt(reason.cause() == ProblemCode.CORRUPT_BATCH);
   }
 
+  /** Reports a due entry that blocks the partition; null if there is none. */
+  void waitForDueWork(PartitionWait reason) {
+    if (reason == null) {
+      lifecycle.endWait(WaitSource.DUE_WORK);
+    } else {
+      waitFor(WaitSource.DUE_WORK, reason);
+    }
+  }
+
+  /** Stops this partition because of its timers; null lets it continue. */
+  void setTimerWait(PartitionWait reason) {
+    var known = lifecycle.reason(WaitSource.TIMERS);
+    if (known == null || reason == null || known.code() != reason.code()) {
+      setWait(WaitSource.TIMERS, reason);
+    }
+  }
+
   /** Whether the first queued record blocks the partition. */
   public boolean isBlocked() {
     return !queue.isEmpty() && isBlockedAt(queue.peek());

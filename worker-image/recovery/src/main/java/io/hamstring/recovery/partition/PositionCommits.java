@@ -5,6 +5,8 @@ import io.hamstring.contract.offsets.OffsetMetadata;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.context.CopyLimits;
 import io.hamstring.stage.InputPosition;
+import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.DueQueue;
 import java.util.Optional;
 
 /**
@@ -92,7 +94,30 @@ public final class PositionCommits {
           : Optional.of(offset.stored());
     }
     var changed = changedOffset();
-    return changed.isEmpty() && refreshDue ? Optional.of(offset.stored()) : changed;
+    return changed.isEmpty() && (refreshDue || hasTimeToPublish())
+        ? Optional.of(offset.stored())
+        : changed;
+  }
+
+  /** Whether the partition's event time has advanced, and no batch is going to commit it. */
+  public boolean hasTimeToPublish() {
+    return partition.progress.publishes()
+        && mayCommitAgain()
+        && !isRefreshDeferred
+        && timeWithoutBatch() > Math.max(0, partition.progress.committedTime());
+  }
+
+  /** The progress counts processed records, so it can be published only once they are committed. */
+  private long timeWithoutBatch() {
+    if (partition.timers.stopPartition()) {
+      return DueQueue.NO_TIME;
+    }
+    if (partition.calls.due.isEnabled()) {
+      return partition.calls.due.timeToCommit();
+    }
+    return partition.load().hasUncommittedBatches()
+        ? DueQueue.NO_TIME
+        : partition.progress.progress();
   }
 
   /**
@@ -105,9 +130,14 @@ public final class PositionCommits {
     return crashTracker.mustWithdrawAttempt();
   }
 
-  /** The metadata to commit with the offset {@code later}. */
+  /** The metadata to commit with a batch that ends before the offset {@code later}. */
   public OffsetMetadata metadataAt(long later) {
-    return offset.metadata().with(crashTracker.markAt(later));
+    return offset.metadata().with(markAt(later)).withoutSkippedTimer();
+  }
+
+  private CrashMark markAt(long later) {
+    return crashTracker.markAt(
+        later, crashTracker.followsCrash() && partition.calls.due.hasDueTimer());
   }
 
   private CommittedOffset atCommitted(CrashMark mark) {
@@ -155,7 +185,7 @@ public final class PositionCommits {
         || partition.load().hasUncommittedBatches()) {
       return Optional.empty();
     }
-    if (hasRecords()) {
+    if (hasWork()) {
       return partition
           .waits
           .blockingDeadLetter()
@@ -165,7 +195,7 @@ public final class PositionCommits {
     }
     var position = partition.input.position();
     return position.offset() != offset.committed().offset() || changelogUpdate() != null
-        ? Optional.of(offset.with(position, crashTracker.markAt(position.offset())))
+        ? Optional.of(offset.with(position, markAt(position.offset())))
         : Optional.empty();
   }
 
@@ -175,7 +205,7 @@ public final class PositionCommits {
         || changelogIsBehind()
         || (partition.hasState()
             && partition.isActive()
-            && hasRecords()
+            && hasWork()
             && crashTracker.markToCommit().isPresent());
   }
 
@@ -197,8 +227,8 @@ public final class PositionCommits {
             || partition.admission.isAtLimit());
   }
 
-  private boolean hasRecords() {
-    return !partition.queue().isEmpty() || startNotCommitted;
+  private boolean hasWork() {
+    return !partition.queue().isEmpty() || startNotCommitted || partition.calls.due.hasDueTimer();
   }
 
   /**
@@ -247,9 +277,11 @@ public final class PositionCommits {
         && partition.calls.intake() == Intake.ALL;
   }
 
-  /** Whether a worker crash at this moment would be blamed on the partition's next record. */
+  /**
+   * Whether a worker crash at this moment would be blamed on the partition's next record or timer.
+   */
   public boolean isAttempting() {
-    return crashTracker.isAttempting();
+    return crashTracker.hasAttempt();
   }
 
   boolean changelogIsBehind() {
@@ -259,17 +291,33 @@ public final class PositionCommits {
         && partition.checkpoint.mustCatchUp();
   }
 
-  /** Adds the metadata of the committed state to an offset that is committed without a batch. */
+  /** Adds the committed state and the time to an offset that is committed without a batch. */
   public CommittedOffset withState(CommittedOffset next) {
-    if (!partition.hasState()) {
-      return describe(next, null, null, -1);
-    }
-    var state = partition.checkpoint.described(!partition.waits.isStoppedByState());
-    return describe(next, state, null, -1);
+    var state =
+        partition.hasState()
+            ? partition.checkpoint.described(!partition.waits.isStoppedByState())
+            : null;
+    var described = describeState(next, state, null, -1);
+    return partition.progress.publishes()
+        ? partition.progress.describe(described, timeWithoutBatch())
+        : described;
   }
 
-  /** Adds all metadata about the state to an offset; see {@link StateCheckpoint#describe}. */
+  /** Adds the state and the time to the offset of a batch; see {@link StateCheckpoint#describe}. */
   public CommittedOffset describe(
+      CommittedOffset next, Object state, CommittedOffset earlier, long givenUp) {
+    var described = describeState(next, state, earlier, givenUp);
+    if (!partition.progress.publishes()) {
+      return described;
+    }
+    return partition.progress.describe(
+        described,
+        partition.calls.due.isEnabled() || partition.timers.pending() > 0
+            ? DueQueue.heldTime((StateSnapshot) state)
+            : partition.progress.at(next.position().offset()));
+  }
+
+  private CommittedOffset describeState(
       CommittedOffset next, Object state, CommittedOffset earlier, long givenUp) {
     return partition.partitionCount.describe(
         partition.checkpoint.describe(next, state, earlier, givenUp));

@@ -1,6 +1,7 @@
 package io.hamstring.recovery.partition;
 
 import io.hamstring.stage.InputRecord;
+import io.hamstring.stage.internal.LateRecordException;
 
 /**
  * Why a record cannot be processed.
@@ -14,6 +15,11 @@ public record RecordFailure(
 
   public RecordFailure(InputRecord record, String reason, Throwable thrown, int attempts) {
     this(record, reason, thrown, attempts, false);
+  }
+
+  /** Whether a sort has rejected the record for its timestamp, which is no fault of the stage. */
+  public boolean isLate() {
+    return thrown instanceof LateRecordException;
   }
 
   public RecordFailure withReason(String other) {

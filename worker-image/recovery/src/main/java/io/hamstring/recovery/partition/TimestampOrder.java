@@ -124,7 +124,9 @@ final class TimestampOrder {
   }
 
   private boolean mayHaveOlder(PartitionState partition, long time) {
-    if (partition.waits.waiting() != null || partition.failures().isRetrying()) {
+    if (partition.waits.waiting() != null
+        || partition.failures().isRetrying()
+        || partition.progress.isPaced()) {
       return false;
     }
     return partition.load().queued() > 0

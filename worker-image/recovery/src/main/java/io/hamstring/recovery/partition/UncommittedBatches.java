@@ -10,11 +10,12 @@ import java.util.ArrayDeque;
 final class UncommittedBatches {
 
   private final ArrayDeque<InputRecord> firstRecords = new ArrayDeque<>();
+  private int batches;
   private long bytes;
   private int records;
 
   boolean isEmpty() {
-    return firstRecords.isEmpty();
+    return batches == 0;
   }
 
   int records() {
@@ -31,19 +32,26 @@ final class UncommittedBatches {
   }
 
   void add(InFlightBatch batch) {
-    firstRecords.addLast(batch.firstRecord());
+    if (!batch.isDueWork()) {
+      firstRecords.addLast(batch.firstRecord());
+    }
+    batches++;
     bytes += batch.bytes();
-    records += batch.batch().size();
+    records += batch.recordsAndTimers();
   }
 
   void removeFirst(InFlightBatch batch) {
-    firstRecords.pollFirst();
+    if (!batch.isDueWork()) {
+      firstRecords.pollFirst();
+    }
+    batches--;
     bytes -= batch.bytes();
-    records -= batch.batch().size();
+    records -= batch.recordsAndTimers();
   }
 
   void clear() {
     firstRecords.clear();
+    batches = 0;
     bytes = 0;
     records = 0;
   }

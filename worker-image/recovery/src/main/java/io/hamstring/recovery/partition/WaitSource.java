@@ -14,6 +14,11 @@ enum WaitSource {
   STATE(true),
   /** Partitions were added to the input topic, or the worker is checking whether they were. */
   PARTITION_COUNT(true),
+  /** The stage has timers and its input is out of order, or it cannot fire its stored timers. */
+  TIMERS(true),
+  /** A due entry of the store fails, or Kafka refuses its output. */
+  DUE_WORK(false),
+
   /** A record fails, and the worker is not allowed to give it up. */
   RECORD(false),
   /** Something that the stage calls is unavailable. The worker reports it for all partitions. */

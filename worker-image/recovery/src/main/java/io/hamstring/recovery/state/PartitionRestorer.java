@@ -142,10 +142,13 @@ final class PartitionRestorer {
     // In a changelog without an input tag, a missing offset is the only sign of a recreated input.
     boolean mayBeRecreated =
         mismatch.isInputRecreated() || (inputTag == null && found.offset() < 0);
-    boolean isOfEarlierInput =
-        mismatch.offset() == 0 && logged.totals().entries() > 0 && mayBeRecreated;
+    // A request commits the offset at which its partition waited, so a 0 there is no reset.
+    boolean continuesAtZero =
+        mismatch.offset() == 0
+            && logged.totals().entries() > 0
+            && (mayBeRecreated || found.requested() == StateDecision.KEEP);
     boolean needsDecision = lookBack == 0 && !mismatch.isHarmless();
-    if (decision() == StateDecision.KEEP && (needsDecision || isOfEarlierInput)) {
+    if (decision() == StateDecision.KEEP && (needsDecision || continuesAtZero)) {
       use(logged.withoutPackedEntries());
       reporter.kept(partition.partition, mismatch);
     } else if (!needsDecision || decision() == StateDecision.DISCARD) {

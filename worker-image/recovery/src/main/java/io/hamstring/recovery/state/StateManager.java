@@ -17,6 +17,7 @@ import io.hamstring.recovery.partition.PartitionState;
 import io.hamstring.stage.Partition;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.DueQueue;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -111,6 +112,12 @@ public final class StateManager {
     private long freeAtBatchStart;
     private boolean wasRequested;
 
+    /** Whether {@link #memoryWait} is for a record that does not fit into a sort's buffer. */
+    private boolean isBufferFull;
+
+    /** Whether that wait's estimate does not include the partition's lag yet. */
+    private boolean lacksLag;
+
     Assigned(PartitionState partition, long now) {
       this.partition = partition;
       this.restorer =
@@ -201,11 +208,7 @@ public final class StateManager {
       assignment.changelog.advance(consumer, now);
       if (assignment.neededBytes > 0) {
         assignment.lastBlockedAt = now;
-        if (freeBytes() >= assignment.neededBytes
-            || (!assignment.restorer.needsSource() && assignment.mayFitNow(now))) {
-          assignment.neededBytes = 0;
-        }
-        assignment.updateWait();
+        reviewMemoryWait(assignment, consumer, now);
       } else if (assignment.memoryWait != null
           && assignment.partition.hasState()
           && now - assignment.lastBlockedAt > MEMORY_RETRY_DELAY.toNanos()) {
@@ -218,6 +221,22 @@ public final class StateManager {
       freeMemory();
       continueReading(now);
     }
+  }
+
+  /** Completes the report of a partition that waits for memory, and ends the wait if it can. */
+  private void reviewMemoryWait(Assigned assignment, ConsumerClient consumer, long now) {
+    if (assignment.lacksLag) {
+      assignment.lacksLag = false;
+      describeFullBuffer(assignment, consumer.lag(assignment.partition.partition).orElse(0));
+      reporter.log(assignment.partition, assignment.memoryWait);
+    }
+    // Due work frees memory, so it must not wait for memory.
+    if (freeBytes() >= assignment.neededBytes
+        || (assignment.isBufferFull && assignment.partition.calls.due.isDue())
+        || (!assignment.restorer.needsSource() && assignment.mayFitNow(now))) {
+      assignment.neededBytes = 0;
+    }
+    assignment.updateWait();
   }
 
   /**
@@ -320,11 +339,12 @@ public final class StateManager {
       long free = freeBytes();
       var assignment = assigned.get(partition.partition);
       assignment.freeAtBatchStart = free;
-      return shortage()
-          .shrink(store)
-          .limitedTo(store.totals().memory() + free / parallelBatches)
-          .withRecordLimit(assignment.changelog.maxRecordBytes())
-          .at(context.nanos());
+      return partition.calls.due.withClock(
+          shortage()
+              .shrink(store)
+              .limitedTo(store.totals().memory() + free / parallelBatches)
+              .withRecordLimit(assignment.changelog.maxRecordBytes())
+              .at(context.nanos()));
     }
     return partition.checkpoint.latestState();
   }
@@ -360,7 +380,37 @@ public final class StateManager {
     assignment.memoryWait =
         reporter.waiting(
             assignment.partition, ProblemCode.STATE_MEMORY, detail, assignment.memoryWait);
-    reporter.log(assignment.partition, assignment.memoryWait);
+    assignment.isBufferFull =
+        estimate == 0
+            && assignment.partition.calls.due.isEnabled()
+            && !assignment.partition.timers.areEnabled();
+    assignment.lacksLag = assignment.isBufferFull;
+    if (assignment.isBufferFull) {
+      describeFullBuffer(assignment, 0);
+    } else {
+      reporter.log(assignment.partition, assignment.memoryWait);
+    }
+  }
+
+  /**
+   * @param lag the number of offsets after the partition's queued records
+   */
+  private void describeFullBuffer(Assigned assignment, long lag) {
+    var partition = assignment.partition;
+    var buffer =
+        new FullBuffer(
+            usedBytes(),
+            DueQueue.earliest((StateSnapshot) partition.checkpoint.latestState()),
+            partitions.settings.lateness(),
+            partition.load().queuedRecord(0),
+            partition.load().queued() + lag);
+    var detail =
+        "the sort buffer has reached this worker's limit of %d MiB (%d%% of its heap). %s"
+            .formatted(limit() >> 20, stage.stateMemory().percent(), buffer.describeNeed());
+    assignment.memoryWait =
+        reporter
+            .waiting(partition, ProblemCode.STATE_MEMORY, detail, assignment.memoryWait)
+            .withCode(ProblemCode.SORT_BUFFER_FULL);
   }
 
   /** Handles a changelog record that Kafka rejected. Returns whether the partition has to wait. */

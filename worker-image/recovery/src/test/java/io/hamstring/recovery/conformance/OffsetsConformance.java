@@ -9,8 +9,10 @@ import io.hamstring.recovery.client.OffsetSnapshot;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.Partition;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests from which offset partitions are read. */
@@ -38,6 +40,15 @@ public abstract class OffsetsConformance extends ConformanceTestBase {
   }
 
   @Test
+  void theKnownEndIsThatOfTheLastFetch() {
+    var in = testCluster.createTopic(1);
+    var member = owner(in, "a", "b");
+
+    assertThat(member.consumer.knownEnd(firstPartition(in))).hasValue(2);
+    assertThat(member.consumer.knownEnd(new Partition(in, 1))).isEmpty();
+  }
+
+  @Test
   void anOffsetKeepsItsLeaderEpochAndMetadata() {
     var in = testCluster.createTopic(1);
     var testGroupMember = owner(in, "a", "b");
@@ -51,6 +62,42 @@ public abstract class OffsetsConformance extends ConformanceTestBase {
 
     assertThat(testGroupMember.readOffsets().committed())
         .isEqualTo(Map.of(firstPartition(in), offset));
+  }
+
+  @Test
+  void theTimeReaderSeesOnlyCommittedMetadataAndListsEveryPartition() {
+    var in = testCluster.createTopic(1);
+    var unread = testCluster.createTopic(2);
+    var member = owner(in, "a");
+    var membership = member.consumer.membership();
+    Supplier<Map<Partition, String>> read =
+        () -> member.consumer.timeReader().offsetMetadata(membership.group(), List.of(in, unread));
+
+    member.producer.beginTransaction();
+    member.producer.sendOffsets(
+        Map.of(firstPartition(in), new CommittedOffset(Position.at(1), "time=7")), membership);
+
+    assertThat(read.get())
+        .isEqualTo(
+            Map.of(
+                firstPartition(in), "", firstPartition(unread), "", new Partition(unread, 1), ""));
+
+    member.producer.commitTransaction();
+    member.pollUntil(() -> member.readOffsets().unstable().isEmpty());
+
+    assertThat(read.get()).containsEntry(firstPartition(in), "time=7");
+  }
+
+  @Test
+  void theTimeReaderCountsTheRecordsOfAnOpenTransaction() {
+    var in = testCluster.createTopic(1);
+    var member = owner(in, "a");
+    var open = testCluster.writeInOpenTransaction(firstPartition(in), "b");
+
+    assertThat(member.consumer.timeReader().highWatermarks(Set.of(firstPartition(in))))
+        .isEqualTo(Map.of(firstPartition(in), 2L));
+
+    open.end(false);
   }
 
   @Test

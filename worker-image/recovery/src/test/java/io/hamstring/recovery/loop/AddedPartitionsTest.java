@@ -50,7 +50,7 @@ class AddedPartitionsTest extends StateScenario {
 
     assertThat(scenario.outputs()).hasSize(outputs);
     assertThat(awaitWait(0, ProblemCode.STATE_MISMATCH))
-        .contains("from 1 to 2 partitions", "exact results", "stateless stage", "keepState");
+        .contains("from 1 to 2 partitions", "exact results", "type repartition", "keepState");
   }
 
   @Test

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the batches of a stage with a {@link StageProcessor#targetBatchTime}. */
 class BatchGrowthTest {
@@ -30,6 +32,7 @@ class BatchGrowthTest {
   private final Scenario scenario = Scenario.of(new GrowingCopy());
   private Behaviour behaviour = batch -> {};
   private int outputBytes;
+  private boolean isNonBlocking;
 
   private interface Behaviour {
     void before(Batch batch) throws Exception;
@@ -41,8 +44,11 @@ class BatchGrowthTest {
     scenario.kafka.maxFetchRecords(RECORDS);
   }
 
-  @Test
-  void quickBatchesGrowUnderABacklog() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void quickBatchesGrowUnderABacklog(boolean runsOnLoopThread) {
+    isNonBlocking = runsOnLoopThread;
+
     run();
 
     assertThat(sizes(0)).anyMatch(size -> size > 1_000).hasSizeLessThan(25);
@@ -120,7 +126,8 @@ class BatchGrowthTest {
             false,
             false,
             1,
-            OnPoison.DEFAULT);
+            OnPoison.DEFAULT,
+            Optional::empty);
     var caller = new StageCaller(null, null, null, settings, false, null, null, () -> false);
 
     assertThat(caller.batchSize(records, 0, Long.MAX_VALUE)).isEqualTo(100);
@@ -191,6 +198,11 @@ class BatchGrowthTest {
   }
 
   private final class GrowingCopy implements StageProcessor<Void> {
+
+    @Override
+    public boolean isNonBlocking() {
+      return isNonBlocking;
+    }
 
     @Override
     public Optional<Duration> targetBatchTime() {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.report.LookupReport;
 import io.hamstring.contract.report.ProblemCode;
+import io.hamstring.contract.settings.BatchSettings;
 import io.hamstring.contract.settings.Feeder;
+import io.hamstring.recovery.client.MemoryBudget;
 import io.hamstring.recovery.client.TableUnavailableException;
 import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.recovery.simulation.SimulatedTable;
@@ -16,8 +18,10 @@ import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.internal.storage.LookupTableStore;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +53,12 @@ class FeedersTest {
   @BeforeEach
   void start() {
     topic.write(0, "other", "row");
+    start(_ -> {});
+  }
+
+  private void start(Consumer<Scenario> setUp) {
     scenario = Scenario.of(StageProcessor.of(this::enrich), new String[0]);
+    setUp.accept(scenario);
     scenario.tables =
         List.of(SimulatedTable.source(store, SimulatedTable.TOPIC, topic.newClient()));
     worker = scenario.start("pod");
@@ -245,6 +254,86 @@ class FeedersTest {
       assertThat(Integer.parseInt(outputs.get(record))).isGreaterThanOrEqualTo(record);
     }
     assertThat(topic.loads).isOne();
+  }
+
+  /** The input of ten seconds is ten times as large as the memory in which records can wait. */
+  @Test
+  void feederThatLagsSteadilyDoesNotLimitTheThroughput() {
+    restartWithSmallMemory();
+    int lagSeconds = 10;
+
+    for (int second = 0; second < 6 * lagSeconds; second++) {
+      var merchant = "m" + second;
+      feeders.write(() -> topic.write(0, merchant, "books"));
+      writePayments(merchant, 500);
+      feeders.commit(PARSE, 1);
+      feeders.commit(FEED, second < lagSeconds ? 0 : 1);
+      scenario.runFor(Duration.ofSeconds(1));
+      assertThat(worker.processingLoop.usedMemory())
+          .isLessThan(scenario.memoryBudget.records() + scenario.memoryBudget.poll());
+    }
+
+    assertThat(scenario.kafka.lag()).isLessThan(3 * lagSeconds * 500);
+    assertThat(scenario.outputs()).containsOnly("books");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void inputThatFollowsOrReplacesTheUnfetchedBacklogWaitsForTheFeeder(boolean replaces) {
+    restartWithSmallMemory();
+    feeders.write(() -> topic.write(0, "m1", "books"));
+    writePayments("m1", 5_000);
+    assertWaitsFor("parse");
+    feeders.commit(PARSE, 1);
+    assertWaitsFor("feed");
+
+    feeders.write(() -> topic.write(0, "m2", "travel"));
+    if (replaces) {
+      scenario.kafka.electUncleanLeader(Scenario.partition(0), 3_000);
+    }
+    writePayments("m2", 1_000);
+    feeders.commit(FEED, 1);
+    scenario.runFor(Duration.ofMinutes(1));
+
+    assertThat(scenario.outputs()).hasSizeGreaterThan(2_000).containsOnly("books");
+    feeders.commitAll();
+    assertThat(finish()).containsOnly("books", "travel");
+  }
+
+  @Test
+  void rewindHoldsTheUnfetchedBacklogAgain() {
+    restartWithSmallMemory();
+    isServiceDown = true;
+    feeders.write(() -> topic.write(0, "m1", "old"));
+    feeders.write(() -> topic.write(0, "m1", "new"));
+    writePayments("m1", 5_000);
+    assertWaitsFor("parse");
+    feeders.commitAll();
+    assertThat(waitAfter(10)).isEmpty();
+
+    feeders.rewind(FEED);
+    scenario.runFor(Duration.ofSeconds(2));
+    feeders.commit(FEED, 1);
+    isServiceDown = false;
+    scenario.runFor(Duration.ofMinutes(1));
+    assertWaitsFor("feed");
+    feeders.commitAll();
+
+    assertThat(finish()).hasSize(5_000).containsOnly("new");
+  }
+
+  /** About 500 records fit in the half of the memory in which records can wait. */
+  private void restartWithSmallMemory() {
+    start(
+        small -> {
+          small.memoryBudget = new MemoryBudget(700_000);
+          small.batch = BatchSettings.defaults();
+          small.kafka.maxFetchRecords(200);
+        });
+  }
+
+  private void writePayments(String merchant, int count) {
+    scenario.kafka.write(Scenario.partition(0), Collections.nCopies(count, merchant));
   }
 
   @Test

@@ -83,6 +83,57 @@ enum Mutant {
           "partition/PositionCommits",
           "offset.with(start.get(),",
           "offset.with(partition.input.position(),")),
+  TIME_FOLLOWS_THE_NEWEST_TIMESTAMP_OF_A_BLOCK(
+      ChainSimulationTest.class,
+      "strayTimestampsDoNotMoveTime",
+      new Edit("time/MedianBlock", "timestamps[(size - 1) / 2]", "timestamps[size - 1]")),
+  TIME_ADVANCES_BEFORE_THE_HIGH_WATERMARK_IS_REACHED(
+      ChainSimulationTest.class,
+      "aBlockedPartitionHoldsTimeAndPacesTheOthers",
+      new Edit(
+          "time/InputTimes",
+          "partition.progress.mark(end, time);",
+          "partition.progress.mark(position, time);")),
+  TIME_IS_READ_AFTER_THE_HIGH_WATERMARK(
+      ChainSimulationTest.class,
+      "slowReadsOnlyDelayTime",
+      new Edit(
+          "time/InputTimes",
+          "times.put(topic, clock)",
+          "times.put(topic, context.now().toEpochMilli())")),
+  TIME_IGNORES_A_PARTITION_THAT_HAS_NOT_PUBLISHED(
+      ChainSimulationTest.class,
+      "anAddedPartitionHoldsTimeUntilItIsRead",
+      new Edit(
+          "time/PublishedTimes",
+          "TimeMark.in(text).orElse(NO_TIME)",
+          "TimeMark.in(text).orElse(Long.MAX_VALUE)")),
+  TIME_IS_NOT_TAKEN_FROM_HEADERS(
+      ChainSimulationTest.class,
+      "theSortCatchesUpAfterTheWholeBacklogWasWritten",
+      new Edit("time/InputTimes", "partition.progress.mark(record.offset(), time);", "")),
+  TIME_HEADERS_IGNORE_THE_OTHER_PARTITIONS(
+      ChainSimulationTest.class,
+      "anUnevenBacklogIsSortedThroughKills",
+      new Edit(
+          "time/Pacer",
+          "Math.min(progress.outputTime(), stage.lowestBesides(batch.partition()))",
+          "progress.outputTime()")),
+  TIME_HEADERS_LOSE_THE_ORIGIN(
+      ChainSimulationTest.class,
+      "originsSurviveTwoRekeyingsAndSeveralOutputs",
+      new Edit(
+          "time/TimeHeaders",
+          "copied != null && trusted.isValid(copied)",
+          "copied == null && trusted != null")),
+  TIME_IS_NOT_PACED(
+      ChainSimulationTest.class,
+      "anUnevenBacklogIsSortedThroughKills",
+      new Edit("partition/PartitionProgress", "room = bytes;", "")),
+  TIME_ALLOWANCES_ARE_NOT_LENT(
+      ChainSimulationTest.class,
+      "twoHotPartitionsAmong48AreNeitherPacedNorDelayed",
+      new Edit("time/Pacer", "long pool = part * partitions.size();", "long pool = 0;")),
   THE_CHANGELOG_IS_NOT_WRITTEN(
       StateRestoreTest.class,
       "nextOwnerContinuesTheCounts",
@@ -258,10 +309,31 @@ enum Mutant {
   A_RETRYING_PARTITION_KEEPS_THE_MEMORY(
       BackpressureTest.class,
       "partitionsThatRetryLeaveMemoryToTheOthers",
-      new Edit(
-          "partition/PartitionState",
-          "return isActive() && !failures.isRetrying();",
-          "return isActive();"));
+      new Edit("partition/PartitionState", "isActive() && !failures.isRetrying()", "isActive()")),
+  DUE_WORK_RESETS_THE_ATTEMPTS_OF_A_RECORD(
+      DueWorkTest.class,
+      "dueWorkDoesNotGiveACrashingRecordNewAttempts",
+      new Edit("partition/CrashTracker", "offset <= recordOffset", "offset < 0")),
+  A_FULL_BUFFER_RELEASES_NOTHING(
+      DueWorkTest.class,
+      "aFullBufferStatesItsNeedAndStillReleasesRecords",
+      new Edit("state/StateManager", "assignment.partition.calls.due.isDue()", "false")),
+  TIME_IS_COMMITTED_DURING_A_CALL(
+      DueWorkTest.class,
+      "aRunningCallHoldsTheCommittedTime",
+      new Edit("partition/DueWork", "state.lanes.running() == 0", "true")),
+  TIMERS_RELY_ON_THE_MARKS_OF_PROGRESS(
+      TimersTest.class,
+      "timersFireBetweenTheRecordsOfALongBacklog",
+      new Edit("partition/DueWork", "state.timers.input.nextTime()", "progress")),
+  TIMERS_ARE_PASSED_BY_THE_TIME_HEADER(
+      TimersTest.class,
+      "outputsTowardsAnotherSortPromiseNoTimeBeyondAnUnfiredTimer",
+      new Edit("partition/PartitionProgress", "partition.timers.pending() == 0", "true")),
+  ANY_TIMER_IS_SKIPPED(
+      TimersTest.class,
+      "aFailingTimerBlocksAfterTheEarlierWorkUntilItIsSkipped",
+      new Edit("partition/PartitionTimers", " || !requested.equals(nextId())", ""));
 
   final List<Edit> edits;
 

@@ -48,7 +48,6 @@ final class Scenario {
 
   final SimulatedKafka kafka;
   final List<SimulatedWorker> workers = new ArrayList<>();
-  private final StageProcessor<?> processor;
   private final OffsetReset reset;
   private boolean startsAsStandby;
   private SimulatedWorker caller;
@@ -56,6 +55,7 @@ final class Scenario {
   /** For workers that are started later. */
   MemoryBudget memoryBudget = new MemoryBudget(256 << 20);
 
+  StageProcessor<?> processor;
   RecordLimits recordLimits = RecordLimits.NONE;
   StateDecision onStateMismatch;
   List<Output> outputTopics = List.of();

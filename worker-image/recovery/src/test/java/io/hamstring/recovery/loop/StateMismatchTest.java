@@ -196,6 +196,16 @@ class StateMismatchTest extends StateScenario {
   }
 
   @Test
+  void requestKeepsTheStateIfItCommitsTheMissingOffsetBeforeAWorker() {
+    scenario.kafka.expireOffsets(Duration.ZERO);
+    var metadata = ReplayMetadata.decided("", "keep", StateDecision.KEEP, 0);
+    scenario.kafka.setOffset(FIRST, new CommittedOffset(Position.at(0), metadata));
+    restart();
+
+    assertThat(process()).hasSize(3).startsWith("a=3");
+  }
+
+  @Test
   void missingOffsetThatIsSetAgainContinuesExactly() {
     scenario.kafka.expireOffsets(Duration.ZERO);
     restart();

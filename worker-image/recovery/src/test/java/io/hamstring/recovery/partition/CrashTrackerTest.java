@@ -13,7 +13,7 @@ class CrashTrackerTest {
   @Test
   void processingStartsAfterTheStartIsCommitted() {
     var fresh = new CrashTracker("a", () -> "v1", MAX_ATTEMPTS);
-    fresh.continueFrom(CrashMark.NONE, 0, END);
+    fresh.continueFrom(CrashMark.NONE, 0, END, false);
     assertThat(fresh.mayProcess()).isFalse();
 
     fresh.committed(fresh.markToCommit().orElseThrow());
@@ -62,11 +62,11 @@ class CrashTrackerTest {
   void theSuspicionEndsAfterAllRecordsThatTheCrashedWorkerMayHaveProcessed() {
     var suspect = afterCrashes(3);
     suspect.recordsCommitted(49);
-    suspect.committed(suspect.markAt(50));
+    suspect.committed(suspect.markAt(50, false));
     assertThat(suspect.isSuspect()).isTrue();
 
     suspect.recordsCommitted(1);
-    suspect.committed(suspect.markAt(51));
+    suspect.committed(suspect.markAt(51, false));
 
     assertThat(suspect.followsCrash()).isFalse();
     assertThat(suspect.mayProcess()).isTrue();
@@ -80,7 +80,7 @@ class CrashTrackerTest {
 
   private static CrashTracker started(String process, CrashMark found) {
     var crashTracker = new CrashTracker(process, () -> "v1", MAX_ATTEMPTS);
-    crashTracker.continueFrom(found, 0, END);
+    crashTracker.continueFrom(found, 0, END, false);
     crashTracker.committed(crashTracker.markToCommit().orElseThrow());
     return crashTracker;
   }
@@ -88,7 +88,7 @@ class CrashTrackerTest {
   /** Returns the mark that is committed while the next record is processed. */
   private static CrashMark attempt(CrashTracker crashTracker) {
     if (crashTracker.isSuspect()) {
-      crashTracker.choose();
+      crashTracker.choose("");
       crashTracker.committed(crashTracker.markToCommit().orElseThrow());
     }
     return crashTracker.startMark();

@@ -21,7 +21,7 @@ class GroupOffsetTest {
   void aCrashedOwnerHasBegunToDeliverAtItsOffset(String situation, String found, long first) {
     var metadata = OffsetMetadata.parse(found);
     var crashes = new CrashTracker("own", () -> "1", 3);
-    crashes.continueFrom(metadata.crashMark(), 7, 20);
+    crashes.continueFrom(metadata.crashMark(), 7, 20, false);
     var offset = new GroupOffset("balances", new Partition("payments", 0));
     offset.continueFrom(Position.at(7), metadata);
 

@@ -10,6 +10,7 @@ import io.hamstring.recovery.client.Position;
 import io.hamstring.stage.InputRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Drives partitions without a loop, and shows the simulation what their reports lack. */
 public final class TestPartitions {
@@ -32,7 +33,8 @@ public final class TestPartitions {
             false,
             false,
             1,
-            OnPoison.DEFAULT);
+            OnPoison.DEFAULT,
+            Optional::empty);
     return new AssignedPartitions(
         settings,
         new OutputKeyFormats(new WorkerSettingsBuilder().build().stage()),
@@ -70,11 +72,11 @@ public final class TestPartitions {
   /** The first records of the queue, as if a call had returned them. */
   public static InFlightBatch firstBatch(PartitionState partition, int size) {
     return partition.firstBatch(
-        new Call(List.of(partition.load().queuedRecord(0)), 0, null), size, 0);
+        new Call(partition.partition, List.of(partition.load().queuedRecord(0)), 0, null), size, 0);
   }
 
   public static Call startedCall(InputRecord record, long now) {
-    var call = new Call(List.of(record), record.offset(), null);
+    var call = new Call(record.partition(), List.of(record), record.offset(), null);
     call.startedAt = now;
     return call;
   }

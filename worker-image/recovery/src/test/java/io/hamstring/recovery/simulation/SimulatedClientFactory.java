@@ -73,13 +73,28 @@ public final class SimulatedClientFactory implements ClientFactory {
   /** How long the running task has waited for responses. Its result arrives that much later. */
   public Duration taskTime = Duration.ZERO;
 
+  /** How many requests for published times and high watermarks the worker has sent. */
+  public int timeRequests;
+
+  public boolean failsTimeRequests;
+
   boolean waitedForRecords;
+  private String groupName = "group";
 
   SimulatedClientFactory(SimulatedKafka kafka, Incarnation incarnation, List<String> inputs) {
     this.kafka = kafka;
     this.incarnation = incarnation;
     this.inputs = inputs;
     this.faults = kafka.faults;
+  }
+
+  /** Lets the consumers join another group than the default one. */
+  public void joinGroup(String name) {
+    groupName = name;
+  }
+
+  SimulatedGroupCoordinator group() {
+    return kafka.group(groupName);
   }
 
   /** The current incarnation of the worker. */
@@ -164,9 +179,9 @@ public final class SimulatedClientFactory implements ClientFactory {
     call();
     for (long restart = 1; restart < incarnation.restart(); restart++) {
       kafka.transactions.init(incarnation.withRestart(restart).transactionalId());
-      kafka.group.removeInstance(incarnation.withRestart(restart).instanceId());
+      group().removeInstance(incarnation.withRestart(restart).instanceId());
     }
-    kafka.group.removeInstance(incarnation.instanceId());
+    group().removeInstance(incarnation.instanceId());
     if (inputs.stream().noneMatch(kafka.topics::has)) {
       throw new KafkaCallException(
           FailureKind.TOPIC_MISSING, "no input topic exists: " + String.join(", ", inputs), null);

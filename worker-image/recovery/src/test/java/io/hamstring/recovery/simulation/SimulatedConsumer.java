@@ -12,6 +12,7 @@ import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TimeReader;
 import io.hamstring.recovery.simulation.ResponseTimes.Request;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
@@ -42,6 +43,7 @@ final class SimulatedConsumer implements ConsumerClient {
 
   private final Set<Partition> paused = new HashSet<>();
   private final SlowOffsetReads slowReads;
+  private final Map<Partition, Long> fetchedEnds = new HashMap<>();
   private long nextFetchAt;
   private RebalanceListener listener;
   private SimulatedGroupCoordinator.Member member;
@@ -62,7 +64,7 @@ final class SimulatedConsumer implements ConsumerClient {
   }
 
   void heartbeat() {
-    if (member != null && kafka.group.knows(member)) {
+    if (member != null && client.group().knows(member)) {
       member.seenAt = kafka.now();
     }
   }
@@ -76,7 +78,7 @@ final class SimulatedConsumer implements ConsumerClient {
     if (client.isCutOff()) {
       return PollResult.EMPTY;
     }
-    if (member != null && !kafka.group.knows(member)) {
+    if (member != null && !client.group().knows(member)) {
       if (!member.replaced && kafka.random.nextInt(4) == 0) {
         // A request of the removed member may fail before the consumer learns that it was removed.
         throw new KafkaCallException(FailureKind.MEMBERSHIP_LOST, "unknown member", null);
@@ -94,16 +96,16 @@ final class SimulatedConsumer implements ConsumerClient {
       return PollResult.EMPTY;
     }
     if (member == null) {
-      member = kafka.group.join(client.incarnation().instanceId(), client.inputs, kafka.now());
+      member = client.group().join(client.incarnation().instanceId(), client.inputs, kafka.now());
     }
     member.seenAt = kafka.now();
-    kafka.group.serve(member, new PositionUpdater());
-    return kafka.group.knows(member) ? fetch() : PollResult.EMPTY;
+    client.group().serve(member, new PositionUpdater());
+    return client.group().knows(member) ? fetch() : PollResult.EMPTY;
   }
 
   @Override
   public boolean mustJoinAgain() {
-    return member != null && kafka.group.knows(member) && client.joinsAgain();
+    return member != null && client.group().knows(member) && client.joinsAgain();
   }
 
   @Override
@@ -116,7 +118,7 @@ final class SimulatedConsumer implements ConsumerClient {
                 "joins again before the start of " + partition + " at " + offset + " is committed");
           }
         });
-    if (kafka.group.knows(member)) {
+    if (client.group().knows(member)) {
       if (!member.owned.isEmpty()) {
         new PositionUpdater().onPartitionsRevoked(Set.copyOf(member.owned));
       }
@@ -202,6 +204,7 @@ final class SimulatedConsumer implements ConsumerClient {
         fetchFrom.put(partition, log.positionAt(to));
         positions.put(partition, log.positionAt(to));
         records.put(partition, log.read(from, to));
+        fetchedEnds.put(partition, log.range().end());
       }
     }
     return new PollResult(records, positions, outOfRange);
@@ -337,6 +340,11 @@ final class SimulatedConsumer implements ConsumerClient {
   }
 
   @Override
+  public TimeReader timeReader() {
+    return new SimulatedTimeReader(client);
+  }
+
+  @Override
   public boolean mayBeRecreated(String topic) {
     return client.hasNewMetadata;
   }
@@ -361,17 +369,23 @@ final class SimulatedConsumer implements ConsumerClient {
   }
 
   @Override
+  public OptionalLong knownEnd(Partition partition) {
+    var end = fetchedEnds.get(partition);
+    return end == null ? OptionalLong.empty() : OptionalLong.of(end);
+  }
+
+  @Override
   public Optional<WorkerProblem> problem() {
     return Optional.empty();
   }
 
   @Override
   public void close(Duration timeout) {
-    if (member != null && kafka.group.knows(member)) {
+    if (member != null && client.group().knows(member)) {
       listener.onPartitionsRevoked(Set.copyOf(member.owned));
       // During an outage the request to leave is lost.
       if (!client.isCutOff()) {
-        kafka.group.remove(member);
+        client.group().remove(member);
       }
     }
     member = null;

@@ -4,8 +4,10 @@ import io.hamstring.contract.names.Incarnation;
 import io.hamstring.contract.records.SourceRecordIds;
 import io.hamstring.recovery.client.CommittedOffset;
 import io.hamstring.recovery.client.Position;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.RecordHeader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,14 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A Kafka cluster in memory with one consumer group. It has only the behaviour that matters to a
- * worker, which the conformance tests compare with real brokers. Everything depends on the seed.
- * Time is simulated; other workers may act during a call.
+ * A Kafka cluster in memory whose consumer groups read different topics. It has only the behaviour
+ * that matters to a worker, which the conformance tests compare with real brokers. Everything
+ * depends on the seed. Time is simulated; other workers may act during a call.
  */
 public final class SimulatedKafka {
 
@@ -54,7 +57,8 @@ public final class SimulatedKafka {
 
   final Random random;
   final SimulatedTopics topics = new SimulatedTopics();
-  final SimulatedGroupCoordinator group;
+  private final Map<String, SimulatedGroupCoordinator> groups = new TreeMap<>();
+  private final RebalanceProtocol rebalanceProtocol;
   final SimulatedTransactionCoordinator transactions;
   final Faults faults;
   private final CommitInvariants commitInvariants;
@@ -81,8 +85,13 @@ public final class SimulatedKafka {
     this.commitInvariants = commitInvariants;
     this.random = random;
     this.faults = faults;
-    this.group = new SimulatedGroupCoordinator(rebalanceProtocol, topics);
-    this.transactions = new SimulatedTransactionCoordinator(commitInvariants);
+    this.rebalanceProtocol = rebalanceProtocol;
+    this.transactions = new SimulatedTransactionCoordinator(commitInvariants, topics);
+  }
+
+  SimulatedGroupCoordinator group(String name) {
+    return groups.computeIfAbsent(
+        name, _ -> new SimulatedGroupCoordinator(rebalanceProtocol, topics));
   }
 
   /** Sets the maximum number of records per partition and poll; the default is 20. */
@@ -273,7 +282,7 @@ public final class SimulatedKafka {
     if (!delayedArrivals.isEmpty() && random.nextInt(20) == 0) {
       delayedArrivals.remove(random.nextInt(delayedArrivals.size())).run();
     }
-    group.expire(now, SESSION.toNanos());
+    groups.values().forEach(group -> group.expire(now, SESSION.toNanos()));
     transactions.expire(now, transactionTimeout.toNanos());
   }
 
@@ -286,10 +295,31 @@ public final class SimulatedKafka {
     topics.create(topic, partitions, maxRecordBytes);
   }
 
+  /** Creates a topic whose consumers can read what the workers write to it. */
+  public void createReadable(String topic, int partitions) {
+    create(topic, partitions, Integer.MAX_VALUE);
+    transactions.readable.topics.add(topic);
+  }
+
+  /** The partition of a key in a topic of {@link #createReadable}. */
+  public static int partitionOf(byte[] key, int partitions) {
+    return ReadableOutputs.partitionOf(key, partitions);
+  }
+
+  /** What a {@code read_committed} consumer can read in a partition. */
+  public List<InputRecord> committedRecords(Partition partition) {
+    var log = topics.log(partition);
+    return log.read(log.range().start(), log.range().end());
+  }
+
+  public Set<Partition> partitions(List<String> names) {
+    return topics.partitions(names);
+  }
+
   /** Increases the number of partitions of a topic. */
   public void addPartitions(String topic, int partitions) {
     addPartitionsUnnoticed(topic, partitions);
-    group.rebalance();
+    groups.values().forEach(SimulatedGroupCoordinator::rebalance);
   }
 
   /** Adds partitions without a rebalance, as until the consumers refresh their metadata. */
@@ -329,6 +359,11 @@ public final class SimulatedKafka {
 
   public void write(Partition partition, List<String> values) {
     values.forEach(value -> topics.log(partition).append(value.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  public void write(
+      Partition partition, long timestamp, byte[] key, byte[] value, List<RecordHeader> headers) {
+    topics.log(partition).append(timestamp, key, value, headers);
   }
 
   /** Appends records in an open transaction and returns its ID. */
@@ -389,7 +424,7 @@ public final class SimulatedKafka {
 
   /** Removes a static member from the group. */
   public void removeStaticMember(String instanceId) {
-    group.removeInstance(instanceId);
+    groups.values().forEach(group -> group.removeInstance(instanceId));
   }
 
   /** Starts another producer with the same transactional ID. */

@@ -6,6 +6,7 @@ import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.UnreadableRecords;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.RecordHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -16,7 +17,7 @@ final class SimulatedPartitionLog {
   private final Partition partition;
 
   /** Indexed by offset; null if there is no committed record. */
-  private final List<SimulatedRecord> entries = new ArrayList<>();
+  private final List<InputRecord> entries = new ArrayList<>();
 
   /** First and last offset of each open transaction. */
   private final TreeMap<Long, Long> open = new TreeMap<>();
@@ -37,6 +38,30 @@ final class SimulatedPartitionLog {
   void append(byte[] value) {
     entries.add(new SimulatedRecord(partition, end(), leaderEpoch, value));
     epochs.add(leaderEpoch);
+  }
+
+  void append(long timestamp, byte[] key, byte[] value, List<RecordHeader> headers) {
+    entries.add(new WrittenRecord(partition, end(), leaderEpoch, timestamp, key, value, headers));
+    epochs.add(leaderEpoch);
+  }
+
+  /** Appends one record of an open transaction, and returns its offset. */
+  long appendUncommitted(long timestamp, byte[] key, byte[] value, List<RecordHeader> headers) {
+    long offset = end();
+    append(timestamp, key, value, headers);
+    open.put(offset, offset);
+    return offset;
+  }
+
+  /** Ends the transaction of these records with a marker. */
+  void end(List<Long> offsets, boolean committed) {
+    for (long offset : offsets) {
+      open.remove(offset);
+      if (!committed) {
+        entries.set((int) offset, null);
+      }
+    }
+    appendGap();
   }
 
   void appendGap() {

@@ -151,7 +151,7 @@ final class SimulatedProducer implements ProducerClient {
     if (kafka.transactions.logs.withoutLeader.contains(TransactionAdmin.GROUP_OFFSETS)) {
       throw timedOut();
     }
-    kafka.group.check(groupMembership, offsets.keySet());
+    client.group().check(groupMembership, offsets.keySet());
     kafka.transactions.offsets(id, epoch, offsets);
   }
 

@@ -32,7 +32,10 @@ final class SimulatedTransactionCoordinator {
   /** How the last transaction of each ID has ended, until the ID is fenced. */
   private final Map<String, Outcome> outcomes = new TreeMap<>();
 
-  SimulatedTransactionCoordinator(CommitInvariants commitInvariants) {
+  final ReadableOutputs readable;
+
+  SimulatedTransactionCoordinator(CommitInvariants commitInvariants, SimulatedTopics topics) {
+    this.readable = new ReadableOutputs(topics);
     this.commitInvariants = commitInvariants;
   }
 
@@ -67,6 +70,7 @@ final class SimulatedTransactionCoordinator {
     byId.remove(id);
     outcomes.put(id, commits ? Outcome.COMMITTED : Outcome.ABORTED);
     logs.endTransaction(id, commits);
+    readable.endTransaction(id, commits);
   }
 
   boolean isCurrent(String id, int epoch) {
@@ -103,6 +107,7 @@ final class SimulatedTransactionCoordinator {
       return logs.append(id, partition, Set.of(), changelog(partition).append(record));
     }
     transaction.records.add(record);
+    readable.send(id, record);
     return logs.append(id, partition, Set.of(), () -> outputs.add(record));
   }
 

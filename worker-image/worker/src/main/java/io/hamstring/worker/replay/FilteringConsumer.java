@@ -10,6 +10,7 @@ import io.hamstring.recovery.client.PollResult;
 import io.hamstring.recovery.client.Position;
 import io.hamstring.recovery.client.ReadLimits;
 import io.hamstring.recovery.client.RebalanceListener;
+import io.hamstring.recovery.client.TimeReader;
 import io.hamstring.stage.Partition;
 import java.time.Duration;
 import java.util.Map;
@@ -103,6 +104,11 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   }
 
   @Override
+  public TimeReader timeReader() {
+    return consumer.timeReader();
+  }
+
+  @Override
   public Duration timeSinceLastResponse() {
     return consumer.timeSinceLastResponse();
   }
@@ -115,6 +121,11 @@ record FilteringConsumer(ConsumerClient consumer, UnaryOperator<PollResult> filt
   @Override
   public OptionalLong lag(Partition partition) {
     return consumer.lag(partition);
+  }
+
+  @Override
+  public OptionalLong knownEnd(Partition partition) {
+    return consumer.knownEnd(partition);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hamstring.worker.rollout;
 
 import io.hamstring.contract.report.FailedRecord;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
 import io.hamstring.contract.report.WorkerReport;
@@ -72,10 +73,20 @@ final class KnownBadRecords {
         || range != null && offset >= range.start() && offset < range.end();
   }
 
-  /** An undecided failure of an input record never counts, because the record may be valid. */
+  /** Whether the partition waits for its timers, so that its next record is not at fault. */
+  static boolean isBlockedByTimers(PartitionReport report) {
+    var cause = report.waiting() == null ? null : report.waiting().cause();
+    return cause == ProblemCode.TIMER_FAILED || cause == ProblemCode.TIMERS_UNSUPPORTED;
+  }
+
+  /**
+   * An undecided failure of an input record never counts, because the record may be valid. Neither
+   * does a timer's failure in front of a record.
+   */
   boolean containsNextOf(PartitionReport report) {
     return report.topic().equals(deadLetterTopic)
         || RolloutState.undecidedRecordId(report).isEmpty()
+            && !isBlockedByTimers(report)
             && contains(
                 new Partition(report.topic(), report.partition()),
                 FailedRecord.nextIn(report).offset());

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  *
  * <p>A partition is busy if its offsets change. A slow stage's offsets rarely change. If no
  * partition is busy, a partition with a backlog therefore counts as busy until the commit timeout
- * has passed.
+ * has passed. If the worker's own records are paced, only the partition that they wait for counts,
+ * because the version may be the fix for that partition.
  */
 final class TrafficSearch {
 
@@ -92,8 +93,14 @@ final class TrafficSearch {
       stalledSince = now;
       return Optional.empty();
     }
+    var awaited = Pacing.awaitedPartition(report);
     var busy =
-        unblocked(report, partition -> !earlier.get(partition).equals(before.get(partition)));
+        unblocked(
+            report,
+            partition ->
+                awaited
+                    .map(partition::equals)
+                    .orElseGet(() -> !earlier.get(partition).equals(before.get(partition))));
     if (!busy.isEmpty()) {
       stalledSince = now;
       awaitsCommit = false;

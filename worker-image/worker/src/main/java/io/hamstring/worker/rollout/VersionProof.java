@@ -3,6 +3,7 @@ package io.hamstring.worker.rollout;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
+import io.hamstring.contract.report.TimeReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
@@ -32,19 +33,22 @@ final class VersionProof {
   /** At most this much of the gap between two commits counts as time with traffic. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(7);
 
+  private static final TimeReport.Timers NO_TIMERS = new TimeReport.Timers(0, 0, 0, null);
+
   private static final Duration MAX_FAILURE_TIME = Duration.ofSeconds(5);
 
   /** How long records may wait for a commit, unless slow batches are normal. */
   static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
   /**
-   * Tracks how long a partition's records have been waiting for a commit.
+   * Tracks how long a partition's records or overdue timers have been waiting for a commit.
    *
    * @param committed the partition's committed offset when the wait began
+   * @param fired the partition's fired timers when the wait began
    * @param since when the wait began
    * @param time how long the records have waited, excluding recoveries and restores
    */
-  private record Wait(long committed, Duration since, Duration time) {}
+  private record Wait(long committed, long fired, Duration since, Duration time) {}
 
   /**
    * A failed attempt.
@@ -55,11 +59,18 @@ final class VersionProof {
   record Failure(String detail, Optional<FailedRecord> record, boolean isRejection) {
 
     static Failure blockedIn(PartitionReport partition) {
+      var wait = partition.waiting();
+      if (KnownBadRecords.isBlockedByTimers(partition)) {
+        var detail =
+            "is blocked in %s-%d: %s"
+                .formatted(partition.topic(), partition.partition(), wait.detail());
+        return new Failure(detail, Optional.empty(), false);
+      }
       var record = FailedRecord.nextIn(partition);
       return new Failure(
-          record.describeError(partition.waiting().detail()),
+          record.describeError(wait.detail()),
           Optional.of(record),
-          partition.waiting().code() == ProblemCode.EXPLICIT_REJECTION);
+          wait.code() == ProblemCode.EXPLICIT_REJECTION);
     }
 
     static Failure timeout(Duration limit, Optional<FailedRecord> stuck) {
@@ -69,6 +80,9 @@ final class VersionProof {
 
   private final Duration batchTimeout;
   private final Map<Partition, Wait> waits = new HashMap<>();
+
+  /** The timers of each partition that has some, as of the latest report. */
+  private final Map<Partition, TimeReport.Timers> timers = new HashMap<>();
 
   /** The records that blocked a partition when an attempt failed, except known bad ones. */
   private final Set<String> failedRecords = new HashSet<>();
@@ -148,9 +162,10 @@ final class VersionProof {
       WorkerReport report, TrialCriteria criteria, KnownBadRecords knownBad, Duration now) {
     var elapsed = now.minus(updatedAt);
     updatedAt = now;
+    noteTimers(report.extensions().time());
     var busy =
         report.partitions().stream()
-            .filter(VersionProof::hasRecords)
+            .filter(partition -> hasRecords(partition) && !Pacing.isPaced(report, partition))
             .filter(Predicate.not(knownBad::containsNextOf))
             .toList();
     hasHadRecords |= !busy.isEmpty();
@@ -192,6 +207,18 @@ final class VersionProof {
     return longestWait().compareTo(limit) < 0
         ? Optional.empty()
         : Optional.of(Failure.timeout(limit, stuckRecord(judged)));
+  }
+
+  private void noteTimers(TimeReport time) {
+    timers.clear();
+    Stream.ofNullable(time)
+        .flatMap(report -> report.partitions().stream())
+        .filter(one -> one.timers() != null)
+        .forEach(one -> timers.put(new Partition(one.topic(), one.partition()), one.timers()));
+  }
+
+  private TimeReport.Timers timersOf(PartitionReport partition) {
+    return timers.getOrDefault(partitionOf(partition), NO_TIMERS);
   }
 
   /**
@@ -264,13 +291,16 @@ final class VersionProof {
   }
 
   /**
-   * Whether the partition has records for the version to process. A state mismatch does not count,
-   * because it requires a user's decision whichever version runs.
+   * Whether the partition has records or overdue timers for the version to process. A state
+   * mismatch and input that goes back in time do not count, because they require a user's decision
+   * whichever version runs.
    */
-  private static boolean hasRecords(PartitionReport partition) {
+  private boolean hasRecords(PartitionReport partition) {
     var cause = partition.waiting() == null ? null : partition.waiting().cause();
     return cause != ProblemCode.STATE_MISMATCH
+        && cause != ProblemCode.TIME_WENT_BACK
         && (partition.oldestRecordAt() != null
+            || timersOf(partition).overdue() > 0
             || partition.waitsFor(WaitReason.POISON_RECORD)
             || cause == ProblemCode.STATE_CHANGELOG);
   }
@@ -325,7 +355,10 @@ final class VersionProof {
    */
   private Optional<Wait> waitIn(PartitionReport partition) {
     return Optional.ofNullable(waits.get(partitionOf(partition)))
-        .filter(wait -> wait.committed() == partition.committed());
+        .filter(
+            wait ->
+                wait.committed() == partition.committed()
+                    && wait.fired() == timersOf(partition).fired());
   }
 
   private static Partition partitionOf(PartitionReport report) {
@@ -359,8 +392,14 @@ final class VersionProof {
       current.put(
           partitionOf(partition),
           waitIn(partition)
-              .map(wait -> new Wait(wait.committed(), wait.since(), wait.time().plus(elapsed)))
-              .orElseGet(() -> new Wait(partition.committed(), now, Duration.ZERO)));
+              .map(
+                  wait ->
+                      new Wait(
+                          wait.committed(), wait.fired(), wait.since(), wait.time().plus(elapsed)))
+              .orElseGet(
+                  () ->
+                      new Wait(
+                          partition.committed(), timersOf(partition).fired(), now, Duration.ZERO)));
     }
     waits.clear();
     waits.putAll(current);

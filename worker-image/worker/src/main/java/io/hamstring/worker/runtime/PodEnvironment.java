@@ -8,6 +8,7 @@ import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.settings.Feeder;
 import io.hamstring.contract.settings.InvalidSettingsException;
+import io.hamstring.contract.settings.TimeChain;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.support.Json;
 import java.io.IOException;
@@ -70,6 +71,33 @@ public record PodEnvironment(Map<String, String> variables) {
           ? Optional.empty()
           : Optional.of(List.of());
     } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The stage's part in a sorted chain. Empty if the entry is missing or unreadable, as with an
+   * operator of an earlier release or while the ConfigMap is being recreated.
+   */
+  Optional<TimeChain> timeChain() {
+    try {
+      return TimeChain.parse(Files.readString(rolloutFile(TimeChain.ENTRY)))
+          .flatMap(this::withFinalTime);
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<TimeChain> withFinalTime(TimeChain chain) {
+    if (!chain.takesPart()) {
+      return Optional.of(chain);
+    }
+    try {
+      var text = Files.readString(rolloutFile(TimeChain.FINAL_TIME_ENTRY));
+      return Optional.of(chain.withFinalTime(Long.parseLong(text.strip())));
+    } catch (NoSuchFileException _) {
+      return Optional.of(chain);
+    } catch (IOException | NumberFormatException _) {
       return Optional.empty();
     }
   }

@@ -37,7 +37,8 @@ record StageClientFactory(
     ClientFactory clientFactory,
     StageProcessor<?> processor,
     WritableMonitoringTopics monitoringTopics,
-    DeadLetterReplay deadLetters)
+    DeadLetterReplay deadLetters,
+    SortedInputCheck sortedInput)
     implements ClientFactory {
 
   @Override
@@ -54,6 +55,7 @@ record StageClientFactory(
 
   private void prepare() {
     ProcessorPreparation.prepare(processor);
+    sortedInput.require(processor);
     monitoringTopics.refresh(this::topicIsKnownToExist);
   }
 

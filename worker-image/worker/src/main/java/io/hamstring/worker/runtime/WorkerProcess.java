@@ -83,7 +83,11 @@ public record WorkerProcess(
       clientFactory.offerInputLog(processor);
       var cluster =
           new StageClientFactory(
-              clusterDecorator.apply(clientFactory), processor, monitoringTopics, deadLetters);
+              clusterDecorator.apply(clientFactory),
+              processor,
+              monitoringTopics,
+              deadLetters,
+              new SortedInputCheck(settings.stage().inputs(), pod::timeChain));
       try (var workerThreads = new WorkerThreads(settings.stage().maxCalls())) {
         var standbyWarmUp =
             new StandbyWarmUp(settings, incarnation, pod.stateFolder(), secrets, clock);
@@ -105,6 +109,7 @@ public record WorkerProcess(
                         }));
         processingLoop.observe(new LoopMeters(registry, processingLoop.report()));
         processingLoop.waitFor(pod::feeders, clientFactory.feederClient());
+        processingLoop.follow(pod::timeChain);
         LookupMeters.register(registry, processingLoop);
         try (var trial =
                 new TrialRunner(

@@ -17,6 +17,7 @@ import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StatefulRecordProcessor;
 import io.hamstring.stage.StatefulStageProcessor;
+import io.hamstring.stage.TimerProcessor;
 import io.hamstring.stage.internal.StageInitializer;
 import io.hamstring.support.BuiltInStageProvider;
 import io.hamstring.support.ExtensibleStageProvider;
@@ -126,6 +127,9 @@ public record StageProcessorFactory(ClassLoader classLoader, Clock clock, Path s
   }
 
   private static StageProcessor<?> asStageProcessor(Object instance, String className) {
+    if (instance instanceof TimerProcessor each) {
+      return StatefulStageProcessor.of(each);
+    }
     if (instance instanceof RecordProcessor each) {
       return StageProcessor.of(each);
     }

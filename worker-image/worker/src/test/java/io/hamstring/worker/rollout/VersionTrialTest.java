@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ProblemCode;
+import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.report.RolloutState.Baseline;
+import io.hamstring.contract.report.TimeReport;
+import io.hamstring.contract.report.TimeReport.Awaited;
+import io.hamstring.contract.report.TimeReport.PartitionTime;
+import io.hamstring.contract.report.TimeReport.StageTime;
 import io.hamstring.contract.report.Tolerance;
 import io.hamstring.contract.report.TrialPolicy;
 import io.hamstring.contract.report.TrialPolicy.Flag;
@@ -57,6 +62,7 @@ class VersionTrialTest implements VersionTrial.Worker {
   private RecoveryInProgress recovery;
   private boolean othersHaveTraffic;
   private Offsets otherOffsets = new Offsets(0, 0, 0);
+  private TimeReport time;
   private long recordsIn;
   private long recordsOut;
   private long second;
@@ -80,6 +86,40 @@ class VersionTrialTest implements VersionTrial.Worker {
 
     assertThat(trial.isPassed()).isFalse();
     assertThat(failure()).hasValue("has committed no record within 32s");
+  }
+
+  @Test
+  void failingTimerFailsTheTrialWithoutLagAndBlamesNoRecord() {
+    rollout = withBaseline(Set.of("in-0@5"), 2, Duration.ZERO);
+    run(1, BLOCKED);
+    var wait = PartitionWait.of(ProblemCode.TIMER_FAILED, 5, "the timer fails", Instant.EPOCH);
+
+    run(6, partition(5, null, wait));
+
+    assertThat(failure()).hasValue("is blocked in in-0: the timer fails");
+    assertThat(trial.addTo(report()).extensions().failedRecord()).isNull();
+  }
+
+  @Test
+  void firingTimersAreProgressAndAHangingOneIsNot() {
+    for (int fired = 1; fired <= 100; fired++) {
+      var timers = new TimeReport.Timers(9, 9, fired, null);
+      var own = new TimeReport.PartitionTime("in", 0, null, null, null, true, null, 0, timers);
+      time = new TimeReport(List.of(own), null, null, 0);
+      run(1, HANGING);
+    }
+    assertThat(failure()).isEmpty();
+
+    run(33, IDLE);
+    assertThat(failure()).hasValue("has committed no record within 32s");
+  }
+
+  @Test
+  void inputThatGoesBackInTimeFailsNoVersion() {
+    var wait = PartitionWait.of(ProblemCode.TIME_WENT_BACK, 5, "rewound", Instant.EPOCH);
+    run(120, partition(5, Instant.EPOCH, wait));
+
+    assertThat(failure()).isEmpty();
   }
 
   @Test
@@ -507,6 +547,23 @@ class VersionTrialTest implements VersionTrial.Worker {
   }
 
   @Test
+  void pacedRecordsFailNoTrialAndMakeTheWorkerTakeThePartitionThatHoldsTimeBack() {
+    var paced =
+        new PartitionTime(
+            "in", 0, null, null, Instant.EPOCH, false, Awaited.OTHER_PARTITIONS, 0, null);
+    var holder = new StageTime(null, null, OTHER.topic(), OTHER.number(), null);
+    time = new TimeReport(List.of(paced), holder, List.of(), 0);
+    run(25, HANGING);
+    assertThat(takenOver).containsExactly(OTHER);
+
+    run(300, HANGING);
+
+    assertThat(failure()).isEmpty();
+    assertThat(trial.isPassed()).isFalse();
+    assertThat(takenOver).as("the assignor gives it to other members").hasSize(4);
+  }
+
+  @Test
   void openTransactionAtTheEndOfTheInputIsNoBacklog() {
     otherOffsets = new Offsets(3, 3, 59);
     run(8, IDLE);
@@ -759,7 +816,8 @@ class VersionTrialTest implements VersionTrial.Worker {
   private WorkerReport report(PartitionReport... partitions) {
     var counters =
         new WorkerReport.Counters(recordsIn, recordsOut, 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of());
-    return TrialReports.of(second, role, recovery, counters, partitions);
+    return TrialReports.of(second, role, recovery, counters, partitions)
+        .with(ReportExtensions.NONE.withTime(time));
   }
 
   private static PartitionReport partition(

@@ -16,6 +16,7 @@ record Answer(
     List<NoOutput> drops,
     List<NoOutput> rejections,
     List<StateChange> states,
+    List<TimerChange> timers,
     Stop stop) {
 
   /** The value of a numeric field that the sidecar has not set. */
@@ -62,4 +63,11 @@ record Answer(
    */
   @SuppressWarnings("ArrayRecordComponent")
   record StateChange(String id, byte[] value, Duration timeToLive) {}
+
+  /**
+   * A timer for the key of the record or timer with this ID.
+   *
+   * @param timestamp null cancels the timer
+   */
+  record TimerChange(String id, String name, Long timestamp) {}
 }

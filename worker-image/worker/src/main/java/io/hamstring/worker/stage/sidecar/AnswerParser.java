@@ -19,17 +19,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads a response in one pass, without building a JSON tree. A null field counts as missing.
- * Unknown fields are ignored, except where that would lose a state update; the response is then
- * rejected.
+ * Unknown fields are ignored, except where that would lose a state update or a timer; the response
+ * is then rejected.
  */
 final class AnswerParser {
 
+  private static final String NO_STATE = "the stage has no state; set config.sidecar.state to true";
+  private static final String NO_TIMERS =
+      "has not announced them; list timers in the %s header of each response, including that to GET /ready"
+          .formatted(Feature.HEADER);
+
   private final JsonParser json;
   private final boolean hasState;
-  private final boolean mayStop;
+  private final Set<Feature> features;
   private final JsonGenerator copier;
   private final ByteArrayBuilder copy;
 
@@ -42,28 +48,28 @@ final class AnswerParser {
       JsonGenerator copier,
       ByteArrayBuilder copy,
       boolean hasState,
-      boolean mayStop) {
+      Set<Feature> features) {
     this.json = json;
     this.copier = copier;
     this.copy = copy;
     this.hasState = hasState;
-    this.mayStop = mayStop;
+    this.features = features;
   }
 
   /**
    * Reads the body of a response.
    *
    * @param hasState whether the stage has the setting {@code state}
-   * @param mayStop whether the request has allowed {@link Feature#STOP}
-   * @throws ProcessorUnavailableException if the response sets states without that setting, which
-   *     is not the fault of any record
+   * @param features the features that the request has used
+   * @throws ProcessorUnavailableException if the response sets states or timers that are not
+   *     enabled, which is not the fault of any record
    */
-  static Answer parse(byte[] response, boolean hasState, boolean mayStop)
+  static Answer parse(byte[] response, boolean hasState, Set<Feature> features)
       throws InvalidResponseException, ProcessorUnavailableException {
     var copy = new ByteArrayBuilder();
     try (var json = Json.documentParser(response);
         var copier = Json.factory().createGenerator(copy).setRootValueSeparator(null)) {
-      return new AnswerParser(json, copier, copy, hasState, mayStop).answer();
+      return new AnswerParser(json, copier, copy, hasState, features).answer();
     } catch (IOException | NumberFormatException notJson) {
       throw new InvalidResponseException(
           "not a JSON object: " + JsonErrors.describe(notJson), notJson);
@@ -80,6 +86,7 @@ final class AnswerParser {
     List<Answer.NoOutput> drops = List.of();
     List<Answer.NoOutput> rejections = List.of();
     List<Answer.StateChange> states = List.of();
+    List<Answer.TimerChange> timers = List.of();
     Answer.Stop stop = null;
     for (var field = nextField(); field != null; field = nextField()) {
       switch (field) {
@@ -87,7 +94,9 @@ final class AnswerParser {
         case "outputs" -> outputs = list(field, this::output);
         case "drops" -> drops = list(field, () -> noOutput("a drop", "rule"));
         case "rejections" -> rejections = list(field, () -> noOutput("a rejection", "reason"));
-        case "states" -> states = hasState ? list(field, this::stateChange) : refuseStates();
+        case "states" ->
+            states = hasState ? list(field, this::stateChange) : refuse(field, NO_STATE);
+        case "timers" -> timers = timerChanges();
         case "stop" -> stop = stop();
         default -> skip(field);
       }
@@ -95,11 +104,11 @@ final class AnswerParser {
     if (json.nextToken() != null) {
       throw new InvalidResponseException("not a JSON object: more text follows it");
     }
-    return new Answer(requestId, outputs, drops, rejections, states, stop);
+    return new Answer(requestId, outputs, drops, rejections, states, timers, stop);
   }
 
   private Answer.Stop stop() throws IOException, InvalidResponseException {
-    if (!mayStop) {
+    if (!features.contains(Feature.STOP)) {
       json.skipChildren();
       return null;
     }
@@ -302,13 +311,48 @@ final class AnswerParser {
     return duration;
   }
 
-  private List<Answer.StateChange> refuseStates()
+  private List<Answer.TimerChange> timerChanges()
+      throws IOException, InvalidResponseException, ProcessorUnavailableException {
+    return hasState && features.contains(Feature.TIMERS)
+        ? list("timers", this::timerChange)
+        : refuse("timers", hasState ? NO_TIMERS : NO_STATE);
+  }
+
+  /** Reads a timer change. No field is ignored, because a typo would cancel the timer. */
+  private Answer.TimerChange timerChange() throws IOException, InvalidResponseException {
+    requireObject("an entry of timers is not an object with id, name and timestamp");
+    String id = null;
+    String name = null;
+    boolean hasTimestamp = false;
+    Long timestamp = null;
+    for (var field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+      boolean isNull = json.nextToken() == JsonToken.VALUE_NULL;
+      hasTimestamp |= field.equals("timestamp");
+      switch (field) {
+        case "id" -> id = textOrNull();
+        case "name" -> name = textOrNull();
+        case "timestamp" -> timestamp = isNull ? null : number(field);
+        default ->
+            throw new InvalidResponseException(
+                "an entry of timers has the unknown field %s; use id, name and timestamp"
+                    .formatted(field));
+      }
+    }
+    required(id, "an entry of timers", "id");
+    if (!hasTimestamp) {
+      throw new InvalidResponseException(
+          "a timer of record " + id + " has no timestamp; set it to null to cancel the timer");
+    }
+    return new Answer.TimerChange(id, required(name, "an entry of timers", "name"), timestamp);
+  }
+
+  /** Fails if the current field lists changes, which the stage cannot store for this reason. */
+  private <T> List<T> refuse(String field, String reason)
       throws IOException, ProcessorUnavailableException {
-    if (Json.document(document()).filter(states -> states.path(0).has("id")).isPresent()) {
+    if (Json.document(document()).filter(changes -> changes.path(0).has("id")).isPresent()) {
       throw ProblemCode.SIDECAR_SETTING.attachTo(
           new ProcessorUnavailableException(
-              "the sidecar answers with states, but the stage has no state; set config.sidecar.state to true",
-              null));
+              "the sidecar answers with %s, but %s".formatted(field, reason), null));
     }
     return List.of();
   }

@@ -16,7 +16,9 @@ enum Feature {
    */
   REPEATED_KEYS,
   /** The sidecar can return results for only the first records of a request. */
-  STOP;
+  STOP,
+  /** Responses can set timers, and a request can contain due timers instead of records. */
+  TIMERS;
 
   static final String HEADER = "Hamstring-Features";
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.io.SerializedString;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.Partition;
+import io.hamstring.stage.Timer;
 import io.hamstring.support.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -104,7 +105,6 @@ final class RequestBody {
         json.writeEndObject();
       }
       writeTables(tables);
-      json.writeArrayFieldStart("records");
     } catch (IOException e) {
       throw unwritable(e);
     }
@@ -118,6 +118,7 @@ final class RequestBody {
     for (var table : tables) {
       json.writeObjectFieldStart(table.name());
       json.writeStringField("url", table.url());
+      json.writeStringField("changesUrl", table.changesUrl());
       json.writeStringField("version", table.version());
       json.writeEndObject();
     }
@@ -125,12 +126,16 @@ final class RequestBody {
   }
 
   /**
-   * Adds a record, and returns whether it fits. If it does not, do not add any more records.
+   * Adds a record or a timer, and returns whether it fits. If it does not, do not add any more. A
+   * request cannot contain both kinds.
    *
    * @param state the stored value of its key, or null
    */
   boolean add(InputRecord record, String recordId, byte[] state) {
     try {
+      if (length == 0) {
+        json.writeArrayFieldStart(record instanceof Timer ? "timers" : "records");
+      }
       write(record, recordId, state);
       json.flush();
     } catch (IOException e) {
@@ -172,6 +177,19 @@ final class RequestBody {
     json.writeString(recordId);
     json.writeFieldName(UNIQUE_ID);
     json.writeString(record.uniqueId());
+    if (record instanceof Timer timer) {
+      json.writeFieldName(TIMESTAMP);
+      json.writeNumber(timer.time());
+      json.writeStringField("name", timer.name());
+      writeText(KEY, record.decodedKey());
+      writeDocument(STATE, state);
+    } else {
+      writeRecordFields(record, state);
+    }
+    json.writeEndObject();
+  }
+
+  private void writeRecordFields(InputRecord record, byte[] state) throws IOException {
     json.writeFieldName(OFFSET);
     json.writeNumber(record.offset());
     json.writeFieldName(TIMESTAMP);
@@ -197,7 +215,6 @@ final class RequestBody {
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeEndObject();
   }
 
   private void writeDocument(BytesField field, byte[] bytes) throws IOException {

@@ -4,19 +4,25 @@ import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.stage.Batch;
 import io.hamstring.stage.Destinations;
+import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.LookupTable;
 import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.PartialResult;
+import io.hamstring.stage.Partition;
 import io.hamstring.stage.ProcessorUnavailableException;
 import io.hamstring.stage.RecordWithoutOutput;
 import io.hamstring.stage.RejectedRecord;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StateStore;
+import io.hamstring.stage.UndecidedFailureException;
+import io.hamstring.stage.internal.TimerRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -31,6 +37,11 @@ public final class SidecarProcessor implements StageProcessor<Void> {
 
   /** A sidecar can become this many times slower before a grown request is too late. */
   private static final int TIMEOUT_RESERVE = 100;
+
+  private static final int MAX_TIMERS = 2_000;
+
+  /** A sidecar that cannot stop early has to process all timers of a request within its timeout. */
+  private static final int MAX_TIMERS_WITHOUT_STOP = 50;
 
   private final SidecarSettings settings;
   private final String stage;
@@ -104,14 +115,63 @@ public final class SidecarProcessor implements StageProcessor<Void> {
    * @param store null if the stage has no state; it must be discarded if no record has a result
    */
   PartialResult<Void> sendFirst(Batch batch, StateStore store) throws InterruptedException {
-    var first = batch.records().get(0);
-    var id = first.id() + "/" + requests.incrementAndGet();
+    return send(batch.partition(), batch.records(), store, client.features());
+  }
+
+  /** Whether the sidecar's latest response has announced timers. */
+  boolean hasTimers() {
+    return client.features().contains(Feature.TIMERS);
+  }
+
+  /**
+   * Sends the timers that fit into one request, and returns the outputs of those before the first
+   * failure. The store must be discarded if this throws.
+   */
+  List<OutputRecord> fire(List<TimerRecord> due, StateStore store) throws Exception {
     var features = client.features();
+    if (!features.contains(Feature.TIMERS)) {
+      throw new ProcessorUnavailableException("the sidecar no longer announces timers", null);
+    }
+    int limit = features.contains(Feature.STOP) ? MAX_TIMERS : MAX_TIMERS_WITHOUT_STOP;
+    var first = due.subList(0, Math.min(due.size(), limit));
+    var part = send(due.getFirst().partition(), first, store, features);
+    if (part.records() == 0) {
+      throw part.failure();
+    }
+    return numberedPerTimer(part.result().outputs());
+  }
+
+  /**
+   * Timers can share an offset, by which a {@link Result.Builder} numbers outputs. The ordinals
+   * would then depend on where a request ends.
+   */
+  private static List<OutputRecord> numberedPerTimer(List<OutputRecord> outputs) {
+    var counts = new IdentityHashMap<InputRecord, Integer>();
+    var numbered = new ArrayList<OutputRecord>(outputs.size());
+    for (var out : outputs) {
+      int ordinal = counts.merge(out.source(), 1, Integer::sum) - 1;
+      numbered.add(
+          new OutputRecord(
+                  out.topic(), out.key(), out.value(), out.headers(), out.source(), ordinal)
+              .withTimestamp(out.timestamp())
+              .withPartition(out.partition()));
+    }
+    return numbered;
+  }
+
+  private PartialResult<Void> send(
+      Partition partition,
+      List<? extends InputRecord> records,
+      StateStore store,
+      Set<Feature> features)
+      throws InterruptedException {
+    var first = records.get(0);
+    var id = first.id() + "/" + requests.incrementAndGet();
     var body =
         new RequestBody(
             id,
             stage,
-            batch.partition(),
+            partition,
             topics,
             settings,
             features,
@@ -119,7 +179,15 @@ public final class SidecarProcessor implements StageProcessor<Void> {
             tables == null ? List.of() : tables.addresses());
     var request = new SidecarRequest(id, body, topics, destinations, store);
     var result = new Result.Builder();
-    int taken = request.fill(batch.records(), features.contains(Feature.REPEATED_KEYS));
+    int taken = request.fill(records, features.contains(Feature.REPEATED_KEYS));
+    if (taken == 0 && first instanceof TimerRecord) {
+      var tooLarge =
+          new UndecidedFailureException(
+              "a request with this timer and its state is %d bytes long; increase config.sidecar.maxRequestBytes"
+                  .formatted(body.neededBytes()),
+              null);
+      return new PartialResult<>(result.build(), 0, tooLarge);
+    }
     if (taken == 0) {
       result.reject(
           first,
@@ -129,7 +197,7 @@ public final class SidecarProcessor implements StageProcessor<Void> {
     }
     try {
       var response = client.process(body.finish(), features);
-      var answer = AnswerParser.parse(response, settings.state(), features.contains(Feature.STOP));
+      var answer = AnswerParser.parse(response, settings.state(), features);
       int done = request.apply(answer, result);
       if (!client.features().contains(Feature.BASE64)) {
         OmittedFields.check(answer, request, body);

@@ -6,6 +6,7 @@ import io.hamstring.stage.OutputRecord;
 import io.hamstring.stage.RecordOutcome;
 import io.hamstring.stage.Result;
 import io.hamstring.stage.StateStore;
+import io.hamstring.stage.Timer;
 import io.hamstring.stage.TraceHeaders;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The records of one request to the sidecar, and what its answer makes of them. */
+/** The records or timers of one request to the sidecar, and what its answer makes of them. */
 final class SidecarRequest {
 
   /** Rules appear in the audit topic and reasons become headers, so both are shortened. */
@@ -30,21 +31,24 @@ final class SidecarRequest {
   private final List<String> topics;
   private final Destinations destinations;
   private final StateStore store;
+  private final RequestTimers timers;
   private final RequestBody body;
 
-  /** By the ID of the record, in the order of the offsets. */
+  /** By the ID of the record, in the order of the request. */
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
   /** A record, and what the answer has said about it so far. */
   private static final class Entry {
 
     private final InputRecord record;
+    private final int index;
     private boolean hasResult;
     private boolean isRejected;
     private Answer.StateChange stateChange;
 
-    Entry(InputRecord record) {
+    Entry(InputRecord record, int index) {
       this.record = record;
+      this.index = index;
     }
   }
 
@@ -63,10 +67,11 @@ final class SidecarRequest {
     this.topics = outputTopics;
     this.destinations = destinations;
     this.store = store;
+    this.timers = store == null ? null : new RequestTimers(store);
   }
 
   /**
-   * Takes the first records that fit, and returns their number.
+   * Takes the first records that fit and precede all stored timers, and returns their number.
    *
    * @param mayRepeatKeys otherwise, with state, it ends before a key occurs again, because that
    *     record needs the state that the answer will set
@@ -74,6 +79,9 @@ final class SidecarRequest {
   int fill(List<? extends InputRecord> records, boolean mayRepeatKeys) {
     var storeKeys = new HashMap<ByteBuffer, byte[]>();
     for (var record : records) {
+      if (timers != null && !entries.isEmpty() && timers.isDueBefore(record)) {
+        break;
+      }
       boolean hasState = store != null && record.key() != null;
       if (hasState) {
         // The sidecar knows a key by its content, which several schemas can encode differently.
@@ -89,7 +97,7 @@ final class SidecarRequest {
       if (!body.add(record, recordId, hasState ? store.getFor(record, record.key()) : null)) {
         break;
       }
-      entries.put(recordId, new Entry(record));
+      entries.put(recordId, new Entry(record, entries.size()));
     }
     return entries.size();
   }
@@ -113,10 +121,17 @@ final class SidecarRequest {
     }
     for (var drop : answer.drops()) {
       var record = withoutOutput(drop.id()).record;
-      result.withoutOutput(record, RecordOutcome.FILTERED, truncate(drop.why(), RULE_LENGTH));
+      if (!(record instanceof Timer)) {
+        result.withoutOutput(record, RecordOutcome.FILTERED, truncate(drop.why(), RULE_LENGTH));
+      }
     }
     for (var rejection : answer.rejections()) {
       var entry = withoutOutput(rejection.id());
+      if (entry.record instanceof Timer) {
+        throw new InvalidResponseException(
+            "a timer cannot be rejected; list it under drops to discard it: "
+                + shortReason(rejection.why()));
+      }
       entry.isRejected = true;
       result.reject(entry.record, shortReason(rejection.why()), rejection.cause());
     }
@@ -128,7 +143,7 @@ final class SidecarRequest {
       }
     }
     if (store != null) {
-      changeStates(answer.states());
+      changeStates(answer.states(), answer.timers());
     }
     return entries.size();
   }
@@ -139,8 +154,8 @@ final class SidecarRequest {
   }
 
   private void endBefore(Answer.Stop stop) throws InvalidResponseException {
-    long end = entry(stop.id()).record.offset();
-    entries.values().removeIf(entry -> entry.record.offset() >= end);
+    int end = entry(stop.id()).index;
+    entries.values().removeIf(entry -> entry.index >= end);
     if (entries.isEmpty() && stop.failure() == null) {
       throw new InvalidResponseException("it stops before the first record without a cause");
     }
@@ -152,6 +167,8 @@ final class SidecarRequest {
       var source = source(output.sources().get(0));
       var headers = TraceHeaders.passOn(source, output.headers());
       result.output(topic(output), output.key(), output.value(), headers, source);
+    } else if (entry(output.sources().get(0)).record instanceof Timer) {
+      throw new InvalidResponseException("an output of a timer has more than one source");
     } else {
       var sources = new TreeMap<Long, InputRecord>();
       for (var recordId : output.sources()) {
@@ -192,7 +209,8 @@ final class SidecarRequest {
   }
 
   /** As in a Java stage, a rejected record leaves no trace in the store. */
-  private void changeStates(List<Answer.StateChange> changes) throws InvalidResponseException {
+  private void changeStates(List<Answer.StateChange> changes, List<Answer.TimerChange> timerChanges)
+      throws InvalidResponseException {
     for (var change : changes) {
       var entry = entry(change.id());
       if (entry.stateChange != null) {
@@ -200,10 +218,15 @@ final class SidecarRequest {
       }
       entry.stateChange = change;
     }
+    for (var change : timerChanges) {
+      timers.add(entry(change.id()).record, change);
+    }
     for (var entry : entries.values()) {
+      timers.begin(entry.record);
       if (!entry.isRejected) {
         store.advanceTo(entry.record);
         changeState(entry.record.key(), entry.stateChange);
+        timers.applyChangesOf(entry.record);
       }
     }
   }

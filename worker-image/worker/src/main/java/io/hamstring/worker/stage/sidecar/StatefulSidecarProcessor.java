@@ -7,14 +7,24 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StateSnapshot;
 import io.hamstring.stage.StateStore;
 import io.hamstring.stage.StatefulStageProcessor;
+import io.hamstring.stage.internal.DueCall;
+import io.hamstring.stage.internal.DueProcessor;
+import io.hamstring.stage.internal.TimerStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
  * A sidecar with the {@code state} setting. The worker manages its store like that of a Java stage.
  */
-public record StatefulSidecarProcessor(SidecarProcessor sidecar) implements StatefulStageProcessor {
+public record StatefulSidecarProcessor(SidecarProcessor sidecar)
+    implements StatefulStageProcessor, DueProcessor.Wrapper {
+
+  @Override
+  public Optional<DueProcessor> dueProcessor() {
+    return sidecar.hasTimers() ? Optional.of(new DueTimers(sidecar)) : Optional.empty();
+  }
 
   @Override
   public Result<Void> process(Batch batch, StateStore store) throws Exception {
@@ -24,7 +34,7 @@ public record StatefulSidecarProcessor(SidecarProcessor sidecar) implements Stat
   @Override
   public PartialResult<StateSnapshot> processUntilStopped(
       Batch batch, StateSnapshot state, BooleanSupplier shouldStop) throws InterruptedException {
-    var store = state.open();
+    var store = (sidecar.hasTimers() ? state.withRoomForItsSize() : state).open();
     var part = sidecar.sendFirst(batch, store);
     var done = part.result();
     return new PartialResult<>(
@@ -56,5 +66,26 @@ public record StatefulSidecarProcessor(SidecarProcessor sidecar) implements Stat
   @Override
   public void close() {
     sidecar.close();
+  }
+
+  /** Fires the due timers of a sidecar that has announced {@link Feature#TIMERS}. */
+  private record DueTimers(SidecarProcessor sidecar) implements DueProcessor {
+
+    @Override
+    public boolean firesTimers() {
+      return true;
+    }
+
+    @Override
+    public Duration lateness() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public Result<StateSnapshot> processDue(DueCall call, StateSnapshot state) throws Exception {
+      var store = state.withRoomForItsSize().open();
+      var outputs = sidecar.fire(TimerStore.due(state, call), store);
+      return new Result<>(outputs, List.of(), List.of(), store.snapshot());
+    }
   }
 }

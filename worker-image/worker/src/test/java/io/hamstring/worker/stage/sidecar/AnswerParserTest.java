@@ -3,6 +3,7 @@ package io.hamstring.worker.stage.sidecar;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +36,8 @@ class AnswerParserTest {
 
   private static SidecarFailedException failureWith(String details) throws Exception {
     var json = "{'stop': {" + details + "'id': '0', 'cause': 'failed', 'reason': 'no'}}";
-    var answer = AnswerParser.parse(json.replace('\'', '"').getBytes(UTF_8), false, true);
+    var answer =
+        AnswerParser.parse(json.replace('\'', '"').getBytes(UTF_8), false, Set.of(Feature.STOP));
     return (SidecarFailedException) answer.stop().failure();
   }
 }

@@ -56,6 +56,13 @@ public final class PythonStage implements AutoCloseable {
     return new PythonStage(parent, GENERATED, script.formatted(body.indent(4))).start();
   }
 
+  /** Returns the first Python example below a heading of the manual's page on Python. */
+  public static String example(String heading) throws IOException {
+    var page = Files.readString(Path.of("../../operator/docs/python.md"));
+    var section = page.substring(page.indexOf("# " + heading + "\n"));
+    return section.split("```python\n", 2)[1].split("```", 2)[0];
+  }
+
   /** Starts the process without waiting for it. */
   public PythonStage start() throws IOException {
     return start("python3");

@@ -1,6 +1,7 @@
 package io.hamstring.worker.stage.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.FormatSettings;
@@ -14,6 +15,8 @@ import io.hamstring.stage.Result;
 import io.hamstring.stage.StageProcessor;
 import io.hamstring.stage.StageTestDriver;
 import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.DueCall;
+import io.hamstring.stage.internal.DueProcessor;
 import io.hamstring.support.TestRecords;
 import io.hamstring.support.TestStageSettings;
 import io.hamstring.worker.stage.StageProcessorFactory;
@@ -50,6 +53,37 @@ class RegistrySidecarTest {
       assertThat(result.outputs().get(0).key()).isEqualTo(order.key());
       assertThat(result.outputs().get(0).value()).isEqualTo(order.value());
       assertThat(((StateSnapshot) result.state()).open().get(order.key())).containsExactly('1');
+    }
+  }
+
+  @Test
+  void aTimerHasTheDecodedKeyAndItsOutputTheBytesOfTheKey() throws Exception {
+    var order = RecordedRegistry.examples().get(1);
+    var record = TestRecords.record(0, order.key(), order.value());
+    try (var registry = new RecordedRegistry();
+        var sidecar = new TestSidecar();
+        var processor = processor(registry, sidecar)) {
+      sidecar.asksFor("timers");
+      await().ignoreExceptions().untilAsserted(processor::prepare);
+      sidecar.respondsWith(
+          """
+          {"requestId": "%s", "drops": [{"id": "in-3-0", "rule": "r"}],
+           "timers": [{"id": "in-3-0", "name": "t", "timestamp": 0}]}"""
+              ::formatted);
+      var state = process(processor, new Batch(record.partition(), List.of(record))).state();
+      sidecar.respondsWith(
+          id ->
+              """
+              {"requestId": "%s",
+               "outputs": [{"key": "{\\"number\\":1}", "value": %s, "sources": ["%s"]}]}"""
+                  .formatted(id, order.json(), id.substring(0, id.indexOf('/'))));
+      var call = new DueCall(record.partition(), record.timestamp(), 1, 1, () -> false);
+
+      var result = DueProcessor.of(processor).orElseThrow().processDue(call, (StateSnapshot) state);
+
+      assertThat(sidecar.requests().getLast()).contains("\"key\":\"{\\\"number\\\":1}\"");
+      assertThat(result.outputs().getFirst().key()).isEqualTo(order.key());
+      assertThat(result.outputs().getFirst().value()).isEqualTo(order.value());
     }
   }
 

@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ReleasedPythonProjectTest {
 
-  private static final Path RELEASED =
-      Path.of("src/test/resources/released/d19733a3b/python-project");
+  static final Path RELEASED = Path.of("src/test/resources/released/d19733a3b/python-project");
   private static final Path STORED_STATE =
       Path.of("src/test/resources/released/755dffd0/python-project/changelog.csv");
   private static final Map<String, Object> STATE = Map.of("state", true);

@@ -1,0 +1,2 @@
+/** Event time between the stages of a sorted chain: progress, time headers and pacing. */
+package io.hamstring.recovery.time;

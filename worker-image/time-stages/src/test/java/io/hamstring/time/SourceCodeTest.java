@@ -1,0 +1,5 @@
+package io.hamstring.time;
+
+import io.hamstring.architecture.SourceCodeRules;
+
+class SourceCodeTest implements SourceCodeRules {}
