@@ -49,6 +49,12 @@
     </dependency>
     <dependency>
       <groupId>io.hamstring</groupId>
+      <artifactId>hamstring-time-stages</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hamstring</groupId>
       <artifactId>hamstring-clickhouse-sink</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

@@ -20,9 +20,11 @@ conditions:
   - {condition: GhostMember, severity: warning, for: 1m, summary: a consumer group contains a member that is not a running worker}
   - {condition: BlockedByTransaction, severity: critical, for: 1m, summary: an open transaction is blocking consumers}
   - {condition: DeadLetterUnavailable, severity: critical, for: 1m, summary: the dead-letter topic is missing or is rejecting records}
+  - {condition: EventTimeStalled, severity: warning, for: 1m, summary: a partition is holding back the event time of a sort stage}
   - {condition: RetentionRisk, severity: warning, for: 1m, summary: committed offsets or unconsumed records are approaching the retention limit}
   - {condition: PoisonRecords, severity: warning, for: 1m, summary: records cannot be processed}
-  - {condition: PoisonRecords, reasons: [PartitionBlocked], alert: PartitionBlocked, severity: critical, for: 1m, summary: a partition is blocked by a record that cannot be processed}
+  - {condition: PoisonRecords, reasons: [PartitionBlocked], alert: PartitionBlocked, severity: critical, for: 1m, summary: a partition is blocked by a record or timer that cannot be processed}
+  - {condition: LateRecords, severity: warning, for: 1m, summary: records reached a sort stage later than its lateness allows}
   - {condition: FallingBehind, standstill: NothingProcessed, severity: warning, for: 1m, summary: a stage has fallen behind and has not caught up yet}
   - {condition: RecordsRejected, severity: warning, for: 1m, summary: a stage is rejecting a high proportion of records as invalid}
   - {condition: SlowBatches, severity: warning, for: 1m, summary: batch processing time is approaching maxPollInterval}
@@ -31,10 +33,11 @@ conditions:
 # stage. Suppression applies only if the root-cause alert is enabled and at least as severe. `reasons` restricts the cause to
 # the listed condition reasons. A `singlePartitions` cause does not explain overload on other partitions, so it suppresses an
 # alert that defines a `standstill` reason only while that reason is active, and for two minutes afterwards.
+# `explainsWithAnyReason` ignores `reasons`, and requires that `feeders.otherCauses` lists the cause.
 causes:
   KafkaUnreachable:
     reasons: [WorkersDisconnected, PartitionsUnavailable, LookupTableUnavailable]
-    explains: &stoppedWorkers [WorkersNotReady, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
+    explains: &stoppedWorkers [WorkersNotReady, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind, EventTimeStalled]
   NotAuthorized: {reasons: [WorkersNotAuthorized, LookupTableNotAuthorized], explains: *stoppedWorkers}
   Misconfigured: {reasons: [WorkerSettingsRejected, ListenerExpectsTls, NotAKafkaListener], explains: *stoppedWorkers}
   TopicMissing: {explains: *stoppedWorkers}
@@ -43,8 +46,12 @@ causes:
   SinkUnavailable: {explains: *stoppedWorkers}
   DeadLetterUnavailable:
     singlePartitions: true
-    explains: &waitingRecords [InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
-  BlockedByTransaction: {reasons: [OffsetsNotStable, TransactionMarkerMissing, LookupTableBlocked], singlePartitions: true, explains: *waitingRecords}
+    explains: &waitingRecords [InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind, EventTimeStalled]
+  BlockedByTransaction:
+    reasons: [OffsetsNotStable, TransactionMarkerMissing, LookupTableBlocked]
+    singlePartitions: true
+    explains: *waitingRecords
+    explainsWithAnyReason: [EventTimeStalled]
   StateDegraded:
     reasons: [StateMismatch, StatePartitionsAdded, UnprovenState, StateMemoryFull, SlowRestore, WaitingForChangelog, LookupTableLoading, LookupTableFeederBehind, LookupTableEmpty, LookupTableIncomplete]
     singlePartitions: true
@@ -52,16 +59,17 @@ causes:
   WritesDelayed: {explains: *waitingRecords}
   PartitionBlocked:
     singlePartitions: true
-    explains: [PoisonRecords, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
+    explains: [PoisonRecords, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind, EventTimeStalled]
   RepeatedMembershipLoss: {explains: [WorkersNotReady, AbortsWhileLagGrows]}
-  WorkersNotReady: {reasons: [PodsNotReady], explains: [PartitionStalled, FallingBehind]}
-  GhostMember: {explains: [PartitionStalled, FallingBehind]}
-  InputWithoutOutput: {explains: [PartitionStalled, FallingBehind]}
-  PartitionStalled: {singlePartitions: true, explains: [FallingBehind]}
-  AbortsWhileLagGrows: {explains: [FallingBehind]}
+  WorkersNotReady: {reasons: [PodsNotReady], explains: [PartitionStalled, FallingBehind, EventTimeStalled]}
+  GhostMember: {explains: [PartitionStalled, FallingBehind, EventTimeStalled]}
+  InputWithoutOutput: {explains: [PartitionStalled, FallingBehind, EventTimeStalled]}
+  PartitionStalled: {singlePartitions: true, explains: [FallingBehind, EventTimeStalled]}
+  AbortsWhileLagGrows: {explains: [FallingBehind, EventTimeStalled]}
+  FallingBehind: {reasons: [ScaledToZeroExternally], explains: [EventTimeStalled]}
 
 # While a stage has `LookupTableFeederBehind`, a root-cause alert of a stage that it waits for suppresses the waiting stage's
 # alerts under `explains` in the same way. In a feeder, the alerts under `otherCauses` are root causes too, with any reason.
 feeders:
   otherCauses: [BlockedByTransaction, FallingBehind]
-  explains: [StateDegraded, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind]
+  explains: [StateDegraded, InputWithoutOutput, PartitionStalled, AbortsWhileLagGrows, FallingBehind, EventTimeStalled]

@@ -11,7 +11,7 @@
 {{- $causes = append $causes (merge (dict "label" .name "expr" (include "hamstring.alerts.cause" (merge (dict) $cause $row))) $cause $row) }}
 {{- end }}
 {{- if and (has (default .condition .alert) $file.feeders.otherCauses) (not (has .name $values.disabled)) }}
-{{- $causes = append $causes (dict "label" (printf "%sAnyReason" .name) "expr" (include "hamstring.alerts.cause" $row) "severity" .severity "explains" list) }}
+{{- $causes = append $causes (dict "label" (printf "%sAnyReason" .name) "expr" (include "hamstring.alerts.cause" $row) "severity" .severity "explains" (dig .condition "explainsWithAnyReason" list $file.causes)) }}
 {{- end }}
 {{- end }}
 {{- $ownCauses := $causes }}

@@ -38,6 +38,7 @@ context:
   (/replays)/0/.*: [{stage: in, id: a, action: fromBeginning}]
   (/replays)/0/time: [{stage: in, id: a, action: fromTime}]
   (/replays)/0/(?:offsets/.*|action): [{stage: in, id: a, action: skip, offsets: [{topic: in, partition: 0, offset: 0}]}]
+  (/replays)/0/timers/.*: [{stage: in, id: a, action: skipTimer, timers: [{topic: in, partition: 0, id: a}]}]
   (.*/autoscaling)/.*: {maxReplicas: 6}
   (/stages)/0/inputs/stages/0:
     - {name: in, type: collector}
@@ -49,7 +50,7 @@ values:
   .*/bootstrapServers: ["a:1", "b:1"]
   /replays/0/stage: [in, alert]
   /replays/0/time: ["2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z"]
-  /replays/0/offsets/0/topic: [in, in-too]
+  /replays/0/(?:offsets|timers)/0/topic: [in, in-too]
   /replays/0/action: [fromOffsets, skip]
   .*/stateMemoryPercent: [25, 50]
   .*/maxBytes: [1Mi, 2Mi]

@@ -156,6 +156,11 @@ public final class HamstringOperator implements AutoCloseable {
     return !settings.leaseHolder().isEmpty();
   }
 
+  /** While the operator starts or stops, it does not know which pipelines exist. */
+  private boolean managesPipelines() {
+    return isLeader && !isStopping && operator.getRuntimeInfo().isStarted();
+  }
+
   private void onLeaseWon() {
     isLeader = true;
     if (validatingWebhook != null) {
@@ -210,11 +215,7 @@ public final class HamstringOperator implements AutoCloseable {
               Clock.systemUTC());
     }
     unwatchable = UnwatchableNamespaces.start(operator, settings.namespaces(), registry);
-    pipelines.reportCoverage(
-        () ->
-            isLeader && !isStopping && operator.getRuntimeInfo().isStarted()
-                ? unwatchable.unsynced()
-                : Optional.empty());
+    pipelines.reportCoverage(() -> managesPipelines() ? unwatchable.unsynced() : Optional.empty());
     var liveness = new LivenessCheck(unwatchable::informers, pipelines::longestRunningTask);
     http =
         OperatorHttpServer.start(
@@ -226,7 +227,7 @@ public final class HamstringOperator implements AutoCloseable {
       statusPage =
           StatusPageServer.start(
               settings.statusPagePort().getAsInt(),
-              () -> isLeader ? Optional.of(pipelines.views()) : Optional.empty());
+              () -> managesPipelines() ? Optional.of(pipelines.views()) : Optional.empty());
     }
     operator.start();
   }

@@ -3,6 +3,7 @@ package io.hamstring.operator;
 import io.fabric8.kubernetes.client.Config;
 import io.hamstring.operator.controller.OperatorSettings;
 import io.hamstring.operator.runtime.LeaseWatchdog;
+import io.hamstring.operator.runtime.ScramWarmUp;
 import io.hamstring.support.MemoryLimitCheck;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ public final class OperatorMain {
       return;
     }
     configureJdk();
+    ScramWarmUp.start();
     MemoryLimitCheck.warning("the chart value javaOptions")
         .ifPresent(LoggerFactory.getLogger(OperatorMain.class)::warn);
     OperatorSettings settings;

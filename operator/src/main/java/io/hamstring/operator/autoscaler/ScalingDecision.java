@@ -86,95 +86,62 @@ public record ScalingDecision(
   }
 
   ScalingDecision with(Idle newIdle) {
-    return new ScalingDecision(
-        replicas,
-        reason,
-        message,
-        at,
-        workerRate,
-        fewerNeededSince,
-        mostNeededSince,
-        unsettledSince,
-        newIdle,
-        review,
-        stateWorkers);
+    return measured(workerRate, unsettledSince, newIdle, review, stateWorkers);
   }
 
   ScalingDecision unchanged(ScalingReason newReason, String newMessage, Instant now) {
-    return new ScalingDecision(
-        replicas,
-        newReason,
-        newMessage,
-        newReason == reason ? at : now,
-        workerRate,
-        fewerNeededSince,
-        mostNeededSince,
-        unsettledSince,
-        idle,
-        review,
-        stateWorkers);
+    var since = newReason == reason ? at : now;
+    return decided(newReason, newMessage, since, fewerNeededSince, mostNeededSince);
   }
 
   /** The same decision with other measurements. */
   ScalingDecision withMeasurements(Double newWorkerRate, Instant since) {
-    return new ScalingDecision(
-        replicas,
-        reason,
-        message,
-        at,
-        newWorkerRate,
-        fewerNeededSince,
-        mostNeededSince,
-        since,
-        idle,
-        review,
-        stateWorkers);
+    return measured(newWorkerRate, since, idle, review, stateWorkers);
   }
 
   ScalingDecision reviewed(Double newWorkerRate, RateReview newReview) {
-    return new ScalingDecision(
-        replicas,
-        reason,
-        message,
-        at,
-        newWorkerRate,
-        fewerNeededSince,
-        mostNeededSince,
-        unsettledSince,
-        idle,
-        newReview,
-        stateWorkers);
+    return measured(newWorkerRate, unsettledSince, idle, newReview, stateWorkers);
   }
 
   ScalingDecision withStateWorkers(int required) {
-    return new ScalingDecision(
-        replicas,
-        reason,
-        message,
-        at,
-        workerRate,
-        fewerNeededSince,
-        mostNeededSince,
-        unsettledSince,
-        idle,
-        review,
-        required);
+    return measured(workerRate, unsettledSince, idle, review, required);
   }
 
   /** Fewer workers are enough since {@code since}; null if all are needed. */
   ScalingDecision fewerNeeded(Instant since, int most) {
+    return decided(reason, message, at, since, most);
+  }
+
+  private ScalingDecision decided(
+      ScalingReason why, String text, Instant changedAt, Instant fewerSince, int most) {
     return new ScalingDecision(
         replicas,
-        reason,
-        message,
-        at,
+        why,
+        text,
+        changedAt,
         workerRate,
-        since,
+        fewerSince,
         most,
         unsettledSince,
         idle,
         review,
         stateWorkers);
+  }
+
+  private ScalingDecision measured(
+      Double rate, Instant unsettled, Idle newIdle, RateReview newReview, int required) {
+    return new ScalingDecision(
+        replicas,
+        reason,
+        message,
+        at,
+        rate,
+        fewerNeededSince,
+        mostNeededSince,
+        unsettled,
+        newIdle,
+        newReview,
+        required);
   }
 
   ScalingDecision scaledTo(int to, ScalingReason newReason, String newMessage, Instant now) {

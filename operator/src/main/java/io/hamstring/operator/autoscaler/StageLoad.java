@@ -1,11 +1,13 @@
 package io.hamstring.operator.autoscaler;
 
+import com.google.common.collect.Sets;
 import io.hamstring.operator.telemetry.BacklogHistory.Flow;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.ObservationWindow.StageSample;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageObservation;
+import io.hamstring.operator.telemetry.TimeReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalDouble;
@@ -17,8 +19,8 @@ import java.util.stream.Stream;
  * The load of a stage and the measured rate of its workers. The lag and all rates count offsets, so
  * transaction markers cancel out when the autoscaler divides them.
  *
- * @param lag records that wait, without those of blocked partitions, which more workers would not
- *     help
+ * @param lag records that wait, without those of blocked or paced partitions, which more workers
+ *     would not help
  * @param arrivalRate offsets per second; empty until it was measured long enough
  * @param workerRate offsets per second that one worker processed while records were waiting all the
  *     time
@@ -36,8 +38,8 @@ public record StageLoad(
    * What the workers do.
    *
    * @param hasBacklog whether records wait for busy workers, or nothing is processed at all
-   * @param drainsUnevenly whether some partitions have caught up while others drain; workers may
-   *     then be idle, and their rate too low
+   * @param drainsUnevenly whether some partitions have caught up or are paced while others drain;
+   *     workers may then be idle, and their rate too low
    * @param throughput offsets per second and worker, with or without a backlog
    * @param callTime the median in the slowest worker; zero if there was no call
    * @param recordsPerOffset converts the rates to records per second for messages
@@ -65,8 +67,9 @@ public record StageLoad(
             && then.lastStableOffsetSum().isKnown()
             && newest.lastStableOffsetSum().isKnown();
     var open = openPartitions(latest, fresh, now);
-    var lag = lag(latest, open);
-    var backlog = Backlog.among(open, window.backlog(), over);
+    var unpaced = Sets.difference(open, TimeReports.in(latest).paced());
+    var lag = lag(latest, unpaced);
+    var backlog = Backlog.among(unpaced, window.backlog(), over);
     var flow = backlog.flow();
     var members = Math.min(latest.group().size().toOptional().orElse(0), open.size());
     var done = newest.positionSum().distanceAbove(then.positionSum()).toOptional().orElse(0);
@@ -84,8 +87,9 @@ public record StageLoad(
             : OptionalDouble.empty(),
         new Work(
             !backlog.partitions().isEmpty() || done == 0 && lag.toOptional().orElse(0) > 0,
-            backlog.partitions().size() < open.size()
-                && flow.filter(Flow::hasLagShrunk).isPresent(),
+            unpaced.size() < open.size()
+                || backlog.partitions().size() < open.size()
+                    && flow.filter(Flow::hasLagShrunk).isPresent(),
             isMeasurable ? done / seconds / members : 0,
             callTime(latest),
             window.recordsPerOffset(over)),

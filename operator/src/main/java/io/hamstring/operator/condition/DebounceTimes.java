@@ -29,11 +29,11 @@ public record DebounceTimes(Duration raiseAfter, Duration clearAfter, Duration u
       case DATA_LOSS -> ofSeconds(0, 3600, timeScale);
       case SINK_UNAVAILABLE, PROCESSOR_UNAVAILABLE -> ofSeconds(15, 20, timeScale);
       case WORKERS_NOT_READY -> ofSeconds(50, 10, timeScale);
-      case INPUT_WITHOUT_OUTPUT, BLOCKED_BY_TRANSACTION, POISON_RECORDS ->
+      case INPUT_WITHOUT_OUTPUT, BLOCKED_BY_TRANSACTION, POISON_RECORDS, LATE_RECORDS ->
           ofSeconds(0, 10, timeScale);
       case REPEATED_MEMBERSHIP_LOSS -> ofSeconds(0, 120, timeScale);
       case PARTITION_STALLED -> ofSeconds(20, 10, timeScale);
-      case GHOST_MEMBER -> ofSeconds(10, 10, timeScale);
+      case GHOST_MEMBER, EVENT_TIME_STALLED -> ofSeconds(10, 10, timeScale);
       case RECORDS_REJECTED -> ofSeconds(15, 60, timeScale);
       case STATE_DEGRADED -> ofSeconds(40, 20, timeScale);
       case WRITES_DELAYED -> ofSeconds(15, 60, timeScale);

@@ -18,6 +18,7 @@ import static io.hamstring.operator.symptom.ConditionStatus.UNKNOWN;
 
 import io.hamstring.operator.condition.PipelineObservation.Activity;
 import io.hamstring.operator.desired.StagePhase;
+import io.hamstring.operator.message.Advice;
 import io.hamstring.operator.message.Runbook;
 import io.hamstring.operator.symptom.ConditionStatus;
 import io.hamstring.operator.symptom.ObservedCondition;
@@ -88,8 +89,7 @@ record SummaryConditions(
       return ObservedCondition.of(
           FALSE,
           SPEC_INVALID,
-          String.join("; ", look.specProblems())
-              + "; running workers continue with the last valid spec");
+          String.join("; ", look.specProblems()) + Advice.LAST_SPEC_CONTINUES.text());
     }
     return look.specWarnings().isEmpty()
         ? ObservedCondition.of(TRUE, SPEC_VALID, "the spec is valid")

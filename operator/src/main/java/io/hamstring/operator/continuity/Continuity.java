@@ -23,7 +23,12 @@ public record Continuity(Edit edit) {
   public Verdict judge(Function<KafkaFacts.Query, Answer> kafka) {
     var positions = new PositionRule(edit);
     var rules =
-        List.of(positions, new StateRule(edit), new TableRule(edit), new NewGroupRule(edit));
+        List.of(
+            positions,
+            new StateRule(edit),
+            new TableRule(edit),
+            new NewGroupRule(edit),
+            new TimestampRule(edit));
     var query =
         rules.stream().map(Rule::query).reduce(KafkaFacts.Query.NONE, KafkaFacts.Query::and);
     var answer = query.equals(KafkaFacts.Query.NONE) ? null : kafka.apply(query);

@@ -4,6 +4,7 @@ import io.hamstring.contract.ProcessorKind;
 import io.hamstring.contract.settings.SidecarSettings;
 import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.SortedChains;
 import io.hamstring.operator.spec.TopicFlow;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +59,18 @@ record StateRule(Edit edit) implements Rule {
                   + " as operator/docs/rename.md describes")
               .formatted(left.getFirst(), stage.name()));
     }
+    // The removed sort does not drain, because its group continues in the same topic.
+    if (SortedChains.isSort(former)
+        && !SortedChains.isSort(stage)
+        && former.group().equals(stage.group())
+        && !left.equals(former.inputTopics())) {
+      return objection(
+          former,
+          stage,
+          ("a stage of type sort, which stage '%s' is not; to keep the buffered records, remove the"
+                  + " sort first, and add the stage once the sort has drained")
+              .formatted(stage.name()));
+    }
     return former.group().equals(stage.group()) || left.equals(former.inputTopics())
         ? Optional.empty()
         : objection(
@@ -92,7 +105,10 @@ record StateRule(Edit edit) implements Rule {
             stage.group(),
             "%s: this edit drops the state of stage '%s', because the state belongs to %s"
                 .formatted(edit.pathOf(stage), former.name(), owner),
-            "If the state is not required, confirm with"));
+            SortedChains.isSort(former)
+                ? "To accept that the records in the sort's buffer can be lost or written out of"
+                    + " order, confirm with"
+                : "If the state is not required, confirm with"));
   }
 
   private static List<String> without(List<String> topics, List<String> others) {

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Owns the operator's in-memory state for one pipeline, and serializes its steps. Each step decides
  * on one {@link PipelineSnapshot}. A {@linkplain #reconcile reconciliation} is a step that writes.
  * The {@linkplain #observe step after a poll} blocks on no remote call: it updates the status, and
- * requests a reconciliation if a stage's plan has changed or a drain has finished.
+ * requests a reconciliation if a stage's plan has changed or a drain has advanced.
  */
 public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoCloseable {
 
@@ -267,7 +267,7 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     report(current, scaling, snapshot.now());
     services.advanceReplays(this, running);
     // Until the latest spec is applied, the previous spec's stages write to the former topics.
-    return before.outcome().isApplied() && finishesDrain(snapshot, running)
+    return before.outcome().isApplied() && advancesDrain(snapshot, running)
         || plans.filter(plan::isOutdatedBy).isPresent()
         || !scaling.hasSameEffectAs(before.scalingPlan());
   }
@@ -277,11 +277,11 @@ public final class PipelineSupervisor implements StatusUpdater.StateOwner, AutoC
     services.updateStatus(this);
   }
 
-  private boolean finishesDrain(PipelineSnapshot snapshot, Pipeline running) {
-    var wasDone = drain.isDone();
+  private boolean advancesDrain(PipelineSnapshot snapshot, Pipeline running) {
+    var before = drain;
     drain = drain.after(snapshot, running);
-    if (wasDone || !drain.isDone()) {
-      return false;
+    if (before.isDone() || !drain.isDone()) {
+      return !drain.ended().equals(before.ended());
     }
     LOG.atInfo()
         .addKeyValue("namespace", key.namespace())

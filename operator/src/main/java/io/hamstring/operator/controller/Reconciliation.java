@@ -37,6 +37,7 @@ import io.hamstring.operator.validation.ClaimUndecidedException;
 import io.hamstring.operator.validation.ConflictDetector;
 import io.hamstring.operator.validation.PipelineResolver;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -108,7 +109,27 @@ record Reconciliation(
   private record Plan(List<HasMetadata> desired, List<PlannedStage> stages) {}
 
   Reconciled run() {
-    return planAndApply(guarded(this::resolve, this::earlierAfter));
+    return guarded(
+        () -> planAndApply(guarded(this::resolve, this::earlierAfter)), this::unchangedAfter);
+  }
+
+  /** The last fallback, if the earlier spec fails too. It reads no object and writes nothing. */
+  private Reconciled unchangedAfter(ApplyResult failure) {
+    var running =
+        supervisor
+            .running()
+            .map(pipeline -> new DrainPlanner.Result(pipeline, before.drain(), Map.of(), List.of()))
+            .orElse(null);
+    var target =
+        new Target(
+            valid,
+            ReconcileBlocker.NONE,
+            failure,
+            running,
+            Source.EARLIER_SPEC,
+            Writes.NOTHING,
+            null);
+    return resultOf(target, before.plan(), failure);
   }
 
   private Reconciled planAndApply(Target target) {
@@ -292,10 +313,20 @@ record Reconciliation(
     }
     return switch (target.writes()) {
       case ALL_OBJECTS ->
-          applier.apply(resource, snapshot.objects(), plan.desired(), plan.stages());
+          applier.apply(
+              resource,
+              snapshot.objects(),
+              plan.desired(),
+              plan.stages(),
+              target.draining().drain());
       case PLANS_ONLY ->
           target.resultAfter(
-              applier.applyPlansOnly(resource, snapshot.objects(), plan.desired(), plan.stages()));
+              applier.applyPlansOnly(
+                  resource,
+                  snapshot.objects(),
+                  plan.desired(),
+                  plan.stages(),
+                  target.draining().drain()));
       case NOTHING -> target.result();
     };
   }

@@ -133,7 +133,7 @@ record WorkerPodDefaults(
         .endSecurityContext()
         // If the sidecar writes no termination message, the tail of its log explains the exit.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
-        .withVolumeMounts(mount("sidecar-tmp", "/tmp").build())
+        .withVolumeMounts(mount("sidecar-tmp", "/tmp"))
         .build();
   }
 
@@ -216,22 +216,16 @@ record WorkerPodDefaults(
 
   private List<VolumeMount> mounts() {
     var mounts = new ArrayList<VolumeMount>();
-    mounts.add(
-        mount(ReservedPodNames.CONFIG_VOLUME, WorkerPodConstants.CONFIG_DIR)
-            .withReadOnly(true)
-            .build());
-    mounts.add(mount(ROLLOUT_VOLUME, WorkerPodConstants.ROLLOUT_PATH).withReadOnly(true).build());
+    mounts.add(readOnlyMount(ReservedPodNames.CONFIG_VOLUME, WorkerPodConstants.CONFIG_DIR));
+    mounts.add(readOnlyMount(ROLLOUT_VOLUME, WorkerPodConstants.ROLLOUT_PATH));
     if (!secretFiles().isEmpty()) {
-      mounts.add(
-          mount(ReservedPodNames.SECRETS_VOLUME, WorkerPodConstants.SECRETS_PATH)
-              .withReadOnly(true)
-              .build());
+      mounts.add(readOnlyMount(ReservedPodNames.SECRETS_VOLUME, WorkerPodConstants.SECRETS_PATH));
     }
     if (roleSecret != null) {
-      mounts.add(mount("role-token", WorkerPodConstants.ROLE_PATH).withReadOnly(true).build());
+      mounts.add(readOnlyMount("role-token", WorkerPodConstants.ROLE_PATH));
     }
-    mounts.add(mount("state", WorkerPodConstants.STATE_PATH).build());
-    mounts.add(mount("tmp", "/tmp").build());
+    mounts.add(mount("state", WorkerPodConstants.STATE_PATH));
+    mounts.add(mount("tmp", "/tmp"));
     return mounts;
   }
 
@@ -314,7 +308,11 @@ record WorkerPodDefaults(
     return volume(name).withNewEmptyDir().endEmptyDir().build();
   }
 
-  private static VolumeMountBuilder mount(String volume, String path) {
-    return new VolumeMountBuilder().withName(volume).withMountPath(path);
+  private static VolumeMount mount(String volume, String path) {
+    return new VolumeMountBuilder().withName(volume).withMountPath(path).build();
+  }
+
+  private static VolumeMount readOnlyMount(String volume, String path) {
+    return mount(volume, path).edit().withReadOnly(true).build();
   }
 }

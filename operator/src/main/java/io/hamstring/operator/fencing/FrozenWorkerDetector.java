@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the workers of one stage that are frozen or cut off. That needs two witnesses: the worker
- * does not answer while another one does, and Kafka has no commit of it although records wait. A
- * worker that reports the loss of Kafka is the first witness itself.
+ * does not answer while another one does, and Kafka has no commit of it although {@linkplain
+ * PendingWork work is pending}. A worker that reports the loss of Kafka is the first witness
+ * itself.
  *
  * <p>Fencing a healthy worker loses no record but costs time. So at most half of a stage's workers
  * are fenced within one session timeout, never the only worker, and none twice without an answer in
@@ -120,8 +121,8 @@ public final class FrozenWorkerDetector {
       suspicion.onInconclusiveCheck();
       return Optional.empty();
     }
-    suspicion.onCheck(
-        offsets, withWaitingRecords(snapshot, suspicion.pod(), offsets), snapshot.at());
+    var pending = new PendingWork(snapshot, suspicion.pod(), offsets.keySet(), progress);
+    suspicion.onCheck(offsets, progress.times(), pending.partitions(), snapshot.at());
     if (suspicion.hasCommitted()) {
       end(suspicion);
       return Optional.empty();
@@ -162,23 +163,6 @@ public final class FrozenWorkerDetector {
     return !snapshot.runningPods().contains(pod)
         || snapshot.causeOfDeath(pod, suspicion.restart()).isPresent()
         || suspicion.age().compareTo(limit) >= 0;
-  }
-
-  /** Leaves out the partitions in which the worker had a known reason to wait. */
-  private static Set<Partition> withWaitingRecords(
-      StageSnapshot snapshot, String pod, Map<Partition, Offsets> offsets) {
-    var waiting = new HashSet<Partition>();
-    offsets.forEach(
-        (partition, now) -> {
-          if (now.lastStable() > Math.max(now.committed(), snapshot.logStartOf(partition))) {
-            waiting.add(partition);
-          }
-        });
-    snapshot.lastReportOf(pod).stream()
-        .flatMap(report -> report.partitions().stream())
-        .filter(partition -> partition.waiting() != null)
-        .forEach(partition -> waiting.remove(Partition.of(partition)));
-    return waiting;
   }
 
   private boolean hasWaitedEnough(StageSnapshot snapshot, Suspicion suspicion) {

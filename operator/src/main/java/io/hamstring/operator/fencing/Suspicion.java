@@ -39,6 +39,7 @@ public final class Suspicion {
   private final long restart;
   private final boolean hasLostKafka;
   private final Map<Partition, Long> committed = new HashMap<>();
+  private final Map<Partition, Long> publishedTimes = new HashMap<>();
   // For each partition with pending records, when these records began to wait. The time is a value
   // of silence(), not a clock time.
   private final Map<Partition, Duration> waitingSince = new HashMap<>();
@@ -103,9 +104,13 @@ public final class Suspicion {
 
   /**
    * Records a conclusive check, given the offsets of the worker's partitions and the partitions
-   * that have pending records.
+   * that have pending work. A later event time at the same offset also shows that the worker runs.
    */
-  void onCheck(Map<Partition, Offsets> offsets, Set<Partition> waiting, Instant at) {
+  void onCheck(
+      Map<Partition, Offsets> offsets,
+      Map<Partition, Long> times,
+      Set<Partition> waiting,
+      Instant at) {
     age = age.plus(CHECK_INTERVAL);
     silence = silence.plus(CHECK_INTERVAL);
     checkedAt = at;
@@ -113,6 +118,9 @@ public final class Suspicion {
         (partition, now) -> {
           var before = committed.put(partition, now.committed());
           hasCommitted |= before != null && before != now.committed();
+          var time = times.get(partition);
+          var earlier = time == null ? null : publishedTimes.putIfAbsent(partition, time);
+          hasCommitted |= earlier != null && time > earlier;
         });
     waitingSince.keySet().retainAll(waiting);
     waiting.forEach(partition -> waitingSince.putIfAbsent(partition, silence));

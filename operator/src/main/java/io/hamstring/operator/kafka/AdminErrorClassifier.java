@@ -1,5 +1,6 @@
 package io.hamstring.operator.kafka;
 
+import com.google.common.base.Throwables;
 import io.hamstring.contract.TokenFailures;
 import io.hamstring.contract.report.LoginFailures;
 import io.hamstring.contract.report.ProblemCode;
@@ -55,12 +56,9 @@ public final class AdminErrorClassifier {
    * settings and for bootstrap host names that do not resolve, which is an outage.
    */
   public static ClusterConnectivity connectivityWithoutClient(RuntimeException failure) {
-    Throwable deepest = failure;
-    var refused = isInvalidSetting(failure);
-    while (deepest.getCause() != null) {
-      deepest = deepest.getCause();
-      refused |= isInvalidSetting(deepest);
-    }
+    var causes = Throwables.getCausalChain(failure);
+    var deepest = causes.getLast();
+    var refused = causes.stream().anyMatch(AdminErrorClassifier::isInvalidSetting);
     return withLoginCode(
         refused ? ClusterConnectivity.State.MISCONFIGURED : ClusterConnectivity.State.UNREACHABLE,
         messageOf(deepest).contains(ALLOWED_TOKEN_URLS)

@@ -147,7 +147,8 @@ public final class ChangelogProvisioner {
                       RequiredTopic.Growth.ALLOWED,
                       List.of(),
                       input.pipelineInputs(),
-                      /* holdsDeadLetters= */ false))
+                      /* holdsDeadLetters= */ false,
+                      /* hasFieldTimestamps= */ false))
           .forEach(required);
     }
     return required.build();

@@ -30,9 +30,11 @@ public record PipelinePollConfig(
     Duration transactionTimeout,
     List<RequiredTopic> managedTopics,
     List<StagePollConfig> stages,
-    Set<String> lookupTopics) {
+    Set<String> lookupTopics,
+    SortedTopics sortedTopics) {
 
-  private static final Set<StageType> STATEFUL = Set.of(StageType.DETECTOR, StageType.ALERTER);
+  private static final Set<StageType> STATEFUL =
+      Set.of(StageType.DETECTOR, StageType.ALERTER, StageType.SORT);
 
   /**
    * @param isApplied whether the spec was applied; else the operator creates no topics
@@ -51,7 +53,20 @@ public record PipelinePollConfig(
             .toList(),
         pipeline.stages().stream()
             .flatMap(stage -> stage.lookupTopics().stream())
-            .collect(Collectors.toUnmodifiableSet()));
+            .collect(Collectors.toUnmodifiableSet()),
+        SortedTopics.of(pipeline));
+  }
+
+  public PipelinePollConfig withManagedTopics(List<RequiredTopic> topics) {
+    return new PipelinePollConfig(
+        key,
+        kafkaCluster,
+        groupProtocol,
+        transactionTimeout,
+        topics,
+        stages,
+        lookupTopics,
+        sortedTopics);
   }
 
   private static StagePollConfig stageOf(

@@ -5,6 +5,7 @@ import static io.hamstring.operator.kafka.TopicConfigs.RETENTION;
 import static io.hamstring.operator.kafka.TopicConfigs.SIZE_LIMIT;
 
 import io.hamstring.operator.kafka.BrokerDefaults.Default;
+import io.hamstring.operator.message.ReportedText;
 import io.hamstring.operator.spec.RequiredTopic;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -21,7 +22,8 @@ import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
  * Gives new output topics at least the retention of their upstream topics. Output records keep the
  * timestamps of their input, so a shorter retention would delete the output of a backlog. Size
  * limits and compaction are not inherited, because they could delete unprocessed records. Dead
- * letters wait for a person, so their topics have no limit.
+ * letters wait for a person, so their topics have no limit. Neither do the topics whose timestamps
+ * come from a field, because the age of those records is unknown.
  */
 final class RetentionInheritance {
 
@@ -68,8 +70,14 @@ final class RetentionInheritance {
     return topic.holdsDeadLetters() && !topic.config().containsKey(RETENTION);
   }
 
+  private static boolean keepsEventsOfAnyAge(RequiredTopic topic) {
+    return topic.hasFieldTimestamps() && !topic.config().containsKey(RETENTION);
+  }
+
   private static Stream<String> sourcesOf(RequiredTopic topic) {
-    return topic.holdsDeadLetters() || topic.config().containsKey(RETENTION)
+    return topic.holdsDeadLetters()
+            || topic.hasFieldTimestamps()
+            || topic.config().containsKey(RETENTION)
         ? Stream.empty()
         : topic.retentionSources().stream();
   }
@@ -93,6 +101,9 @@ final class RetentionInheritance {
 
   /** The warning for a new topic that keeps records for longer than the brokers' default. */
   Optional<TopicWarning> growthWarningFor(RequiredTopic topic) {
+    if (keepsEventsOfAnyAge(topic)) {
+      return Optional.of(TopicWarning.unlimitedRetention(topic));
+    }
     return longestUpstreamOf(topic)
         .filter(millis -> millis > defaultRetention().value())
         .map(millis -> longerRetention(topic, textOf(millis)));
@@ -113,6 +124,9 @@ final class RetentionInheritance {
       return topic.config().containsKey(SIZE_LIMIT)
           ? Map.of(RETENTION, NO_LIMIT)
           : Map.of(RETENTION, NO_LIMIT, SIZE_LIMIT, NO_LIMIT);
+    }
+    if (keepsEventsOfAnyAge(topic)) {
+      return Map.of(RETENTION, NO_LIMIT);
     }
     return longestUpstreamOf(topic)
         .flatMap(millis -> defaultRetention().overrideFor(millis))
@@ -148,15 +162,8 @@ final class RetentionInheritance {
 
   private TopicWarning longerRetention(RequiredTopic topic, String retention) {
     var limits = sourcesOf(topic).sorted().flatMap(source -> omittedLimits(topic, source)).toList();
-    int more = limits.size() - MAX_NAMED_LIMITS;
     var omitted =
-        limits.stream()
-            .limit(MAX_NAMED_LIMITS)
-            .collect(
-                Collectors.joining(
-                    ", ",
-                    ". These limits were not inherited: ",
-                    more > 0 ? " and " + more + " more" : ""));
+        ". These limits were not inherited: " + ReportedText.listed(limits, MAX_NAMED_LIMITS);
     return new TopicWarning(
         topic,
         "RetentionInherited",

@@ -28,6 +28,9 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
   }
 
   static TopicWarning fewerPartitions(RequiredTopic topic, int partitions) {
+    if (topic.growth() == RequiredTopic.Growth.FORBIDDEN_FOR_STATE) {
+      return readWithState(topic, partitions);
+    }
     return notGrown(
         topic,
         partitions,
@@ -78,6 +81,16 @@ public record TopicWarning(RequiredTopic topic, String reason, String text) {
         ("created with the brokers' default %1$s, because Kafka refused %1$s=-1, so dead letters"
                 + " can expire; set the highest value that Kafka accepts with kafka-configs.sh")
             .formatted(refused));
+  }
+
+  static TopicWarning unlimitedRetention(RequiredTopic topic) {
+    return new TopicWarning(
+        topic,
+        "RetentionUnlimited",
+        "created with retention.ms=-1 (unlimited), because the records' timestamps come from a"
+            + " field, and Kafka would delete old events before they are read. To limit disk usage,"
+            + " set a retention.ms beyond the age of the oldest unprocessed event, with"
+            + " kafka-configs.sh for existing topics and in spec.kafka.topics.config for new ones");
   }
 
   static TopicWarning defaultRetention(RequiredTopic topic, String cause) {

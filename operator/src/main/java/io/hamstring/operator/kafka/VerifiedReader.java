@@ -264,7 +264,7 @@ public final class VerifiedReader implements AutoCloseable {
     return new TopicPartition(partition.topic(), partition.number());
   }
 
-  private static Partition fromKafka(TopicPartition partition) {
+  public static Partition fromKafka(TopicPartition partition) {
     return new Partition(partition.topic(), partition.partition());
   }
 

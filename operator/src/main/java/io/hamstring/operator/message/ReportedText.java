@@ -2,6 +2,8 @@ package io.hamstring.operator.message;
 
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.UrlPasswords;
+import java.util.Collection;
+import java.util.stream.Collectors;
 
 /** Truncates text reported by workers and brokers, so that it fits in memory and in the status. */
 public final class ReportedText {
@@ -17,6 +19,12 @@ public final class ReportedText {
 
   public static String shortened(String reported, int characters) {
     return truncated(printable(reported), characters);
+  }
+
+  /** Lists at most this many items, as in {@code pod-a, pod-b, pod-c and 3 more}. */
+  public static String listed(Collection<?> items, int most) {
+    return items.stream().limit(most).map(Object::toString).collect(Collectors.joining(", "))
+        + (items.size() > most ? " and " + (items.size() - most) + " more" : "");
   }
 
   /** The text as one printable line without URL passwords. */

@@ -5,7 +5,6 @@ import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PartialResults;
 import io.hamstring.operator.kafka.ResponseSizeGuard;
 import io.hamstring.operator.kafka.StaleBrokerGuard;
-import io.hamstring.operator.runtime.DaemonThreads;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.ClusterIds;
@@ -82,7 +81,7 @@ public final class ClusterIdLookup implements ClusterIds {
       long now = System.nanoTime();
       if (!isRunning && now - nextRequestAt >= 0) {
         isRunning = true;
-        new DaemonThreads("cluster ID " + cluster).newThread(this::request).start();
+        Thread.ofPlatform().daemon().name("cluster ID " + cluster).start(this::request);
       }
       return id == null
           ? Answer.unknown(failure)

@@ -47,6 +47,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -173,7 +174,8 @@ final class ClusterPoll {
               }
               var brokers = nodes.succeeded().get("nodes");
               return described
-                  .thenRunAsync(() -> provision(pipelines, claims, brokers), threads)
+                  .thenRunAsync(
+                      () -> provision(withSizedTopics(pipelines), claims, brokers), threads)
                   .thenCompose(done -> groupsRead)
                   .thenCompose(done -> readOffsets(stages, now))
                   .thenCompose(done -> checkResponders(brokers))
@@ -206,6 +208,26 @@ final class ClusterPoll {
       groups = groups.withAllFailed(unverified);
     }
     return CompletableFuture.completedFuture(null);
+  }
+
+  private List<PipelinePollConfig> withSizedTopics(Collection<PipelinePollConfig> pipelines) {
+    Predicate<String> isMissing =
+        topic -> topics.failureOf(topic).filter(AdminErrorClassifier::isMissingTopic).isPresent();
+    return pipelines.stream()
+        .map(
+            one ->
+                one.withManagedTopics(
+                    one.sortedTopics().sized(one.managedTopics(), this::partitionCount, isMissing)))
+        .toList();
+  }
+
+  /** Includes the partitions that this poll has added. */
+  private Optional<Integer> partitionCount(String topic) {
+    return partitionIncreases.stream()
+        .filter(increase -> increase.topic().equals(topic))
+        .map(PartitionIncrease::to)
+        .findFirst()
+        .or(() -> topics.of(topic).map(description -> description.partitions().size()));
   }
 
   private void provision(
@@ -409,7 +431,7 @@ final class ClusterPoll {
         stage.offsetReset(),
         offsets,
         originsOf(stage),
-        topicProblems(stage),
+        topicProblems(pipeline, stage),
         stage.topics().stream().anyMatch(createdTopics::contains),
         missingPermissions(stage),
         membersOf(stage.group()),
@@ -529,8 +551,16 @@ final class ClusterPoll {
             .collect(Collectors.toSet()));
   }
 
-  private SortedMap<String, TopicProblem> topicProblems(StagePollConfig stage) {
+  private SortedMap<String, TopicProblem> topicProblems(
+      PipelinePollConfig pipeline, StagePollConfig stage) {
     var problems = new TreeMap<String, TopicProblem>();
+    for (var topic : stage.outputs()) {
+      pipeline
+          .sortedTopics()
+          .problemOf(topic, this::partitionCount, retentions.usesAppendTime(topic))
+          .map(text -> new TopicProblem(TopicProblem.Kind.UNFIT_FOR_SORTING, Role.OUTPUT, text))
+          .ifPresent(problem -> problems.put(topic, problem));
+    }
     for (var topic : stage.topics()) {
       var failure = topicFailures.get(topic);
       var kind = failure == null ? null : kindOf(failure);

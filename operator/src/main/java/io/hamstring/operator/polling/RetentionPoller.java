@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,10 +34,9 @@ final class RetentionPoller {
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_TOPICS_PER_POLL = 50;
 
-  private record TopicRetention(Duration time, boolean usesAppendTime) {}
-
   private final Map<String, Instant> askedAt = new HashMap<>();
-  private final Map<String, TopicRetention> retentions = new HashMap<>();
+  private final Map<String, Duration> retentions = new HashMap<>();
+  private final Set<String> withAppendTime = new HashSet<>();
   private final Map<String, String> deletionLimits = new HashMap<>();
   private final Map<String, String> refusals = new HashMap<>();
   private final Map<TopicPartition, Long> firstYoungOffsets = new HashMap<>();
@@ -50,6 +50,7 @@ final class RetentionPoller {
       Admin admin, Set<String> topics, Map<TopicPartition, Long> lagging, Instant now) {
     askedAt.keySet().retainAll(topics);
     retentions.keySet().retainAll(topics);
+    withAppendTime.retainAll(topics);
     deletionLimits.keySet().retainAll(topics);
     firstYoungOffsets.keySet().retainAll(lagging.keySet());
     topics.forEach(topic -> askedAt.putIfAbsent(topic, Instant.EPOCH));
@@ -83,7 +84,7 @@ final class RetentionPoller {
     for (var partition : lagging.keySet()) {
       var retention = retentions.get(partition.topic());
       if (retention != null && due.contains(partition.topic())) {
-        long age = StageRetention.warningAge(retention.time()).toMillis();
+        long age = StageRetention.warningAge(retention).toMillis();
         searches.put(partition, OffsetSpec.forTimestamp(Math.max(0, now.toEpochMilli() - age)));
       }
     }
@@ -108,12 +109,18 @@ final class RetentionPoller {
     if (millis == TopicConfigs.UNLIMITED) {
       retentions.remove(topic);
     } else {
-      retentions.put(
-          topic,
-          new TopicRetention(
-              Duration.ofMillis(millis),
-              TopicConfigs.text(config, "message.timestamp.type").equals("LogAppendTime")));
+      retentions.put(topic, Duration.ofMillis(millis));
     }
+    if (TopicConfigs.text(config, "message.timestamp.type").equals("LogAppendTime")) {
+      withAppendTime.add(topic);
+    } else {
+      withAppendTime.remove(topic);
+    }
+  }
+
+  /** Whether the brokers are known to replace the timestamps of the topic's records. */
+  boolean usesAppendTime(String topic) {
+    return withAppendTime.contains(topic);
   }
 
   /**
@@ -151,7 +158,7 @@ final class RetentionPoller {
                 pipeline.kafkaCluster().bootstrapServers(), stage.group(), stage.inputs())),
         offsetsRetention,
         times(stage.inputs(), _ -> true),
-        times(stage.outputs(), retention -> !retention.usesAppendTime()),
+        times(stage.outputs(), topic -> !usesAppendTime(topic)),
         Map.copyOf(young),
         pipeline.stages().stream()
             .flatMap(other -> other.outputs().stream())
@@ -159,11 +166,10 @@ final class RetentionPoller {
             .collect(Collectors.toUnmodifiableSet()));
   }
 
-  private Map<String, Duration> times(List<String> topics, Predicate<TopicRetention> counts) {
+  private Map<String, Duration> times(List<String> topics, Predicate<String> counts) {
     return topics.stream()
         .distinct()
-        .filter(topic -> retentions.containsKey(topic) && counts.test(retentions.get(topic)))
-        .collect(
-            Collectors.toUnmodifiableMap(topic -> topic, topic -> retentions.get(topic).time()));
+        .filter(topic -> retentions.containsKey(topic) && counts.test(topic))
+        .collect(Collectors.toUnmodifiableMap(topic -> topic, retentions::get));
   }
 }

@@ -5,6 +5,7 @@ import io.hamstring.operator.kafka.ChangelogProvisioner;
 import io.hamstring.operator.kafka.PartitionIncrease;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.TopicWarning;
+import io.hamstring.operator.message.ReportedText;
 import io.hamstring.operator.polling.TelemetryPoller.PollListener;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
@@ -181,14 +182,7 @@ final class TopicChangeNotifier {
   }
 
   private static String names(List<TopicWarning> warnings) {
-    int more = warnings.size() - MAX_NAMES;
-    return warnings.stream()
-        .limit(MAX_NAMES)
-        .map(warning -> warning.topic().name())
-        .collect(
-            Collectors.joining(
-                ", ",
-                warnings.size() == 1 ? "topic " : "topics ",
-                more > 0 ? " and " + more + " more" : ""));
+    var names = warnings.stream().map(warning -> warning.topic().name()).toList();
+    return (names.size() == 1 ? "topic " : "topics ") + ReportedText.listed(names, MAX_NAMES);
   }
 }

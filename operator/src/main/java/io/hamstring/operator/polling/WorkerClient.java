@@ -5,7 +5,6 @@ import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.RoleRequest;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerRole;
-import io.hamstring.operator.runtime.DaemonThreads;
 import io.hamstring.operator.spec.Mappers;
 import io.hamstring.support.HttpClients;
 import java.io.IOException;
@@ -45,7 +44,7 @@ public final class WorkerClient {
             1,
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(),
-            new DaemonThreads("worker-requests"));
+            Thread.ofPlatform().daemon().name("worker-requests").factory());
     threads.allowCoreThreadTimeOut(true);
     this.client = HttpClients.newBuilder().connectTimeout(timeout).executor(threads).build();
   }

@@ -1,13 +1,12 @@
 package io.hamstring.operator.replay;
 
 import io.hamstring.contract.offsets.CommitMetadata;
+import io.hamstring.operator.message.ReportedText;
 import io.hamstring.operator.spec.ReplayRequest.Action;
 import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Handles the partitions in which a replayed stage has no committed offset. It describes where the
@@ -17,9 +16,6 @@ import java.util.stream.Collectors;
  * @param committed the group's offsets
  */
 record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
-
-  private static final Set<Action> MOVING =
-      Set.of(Action.FROM_BEGINNING, Action.FROM_TIME, Action.FROM_OFFSETS);
 
   private static final int MAX_NAMED = 3;
 
@@ -55,12 +51,9 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
             && starts.stream()
                 .anyMatch(
                     move -> move.to() == move.from() && !groupHistory.isLost(move.partition()));
+    var offsets = starts.stream().map(move -> "offset " + move.to() + " of " + move.partition());
     return ". Without a committed offset from its workers, the stage begins at "
-        + starts.stream()
-            .limit(MAX_NAMED)
-            .map(move -> "offset " + move.to() + " of " + move.partition())
-            .collect(Collectors.joining(", "))
-        + (starts.size() > MAX_NAMED ? " and " + (starts.size() - MAX_NAMED) + " more" : "")
+        + ReportedText.listed(offsets.toList(), MAX_NAMED)
         + (isHeldBack
             ? ", because fromTime skips no record. Records that you skip with"
                 + " kafka-consumer-groups.sh --reset-offsets produce no output"
@@ -69,7 +62,7 @@ record MissingOffsets(Map<Partition, StageGroup.Offset> committed) {
 
   /** The moves that set the first offset of a partition. */
   List<Replay.Move> startsOf(Replay replay) {
-    return MOVING.contains(replay.action())
+    return replay.action().isRewind()
         ? replay.moves().stream().filter(move -> hadNoOffset(move.partition(), replay)).toList()
         : List.of();
   }

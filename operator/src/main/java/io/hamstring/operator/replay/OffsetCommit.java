@@ -14,8 +14,9 @@ import java.util.Map;
  * Builds the offsets and the metadata that carry out a replay.
  *
  * @param committed the group's offsets
+ * @param readsSort whether the stage reads a {@code sort} stage, and therefore can have timers
  */
-record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) {
+record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed, boolean readsSort) {
 
   /**
    * Returns the offsets to commit. The replay's ID is added to the metadata of every offset of the
@@ -76,8 +77,14 @@ record OffsetCommit(Replay replay, Map<Partition, StageGroup.Offset> committed) 
     return switch (replay.action()) {
       case DEAD_LETTERS -> ReplayMetadata.retried(stored, id);
       case SKIP -> ReplayMetadata.skipped(stored, id, move.from(), move.to());
+      case SKIP_TIMER -> ReplayMetadata.timerSkipped(stored, id, move.timer());
       case KEEP_STATE -> ReplayMetadata.decided(stored, id, StateDecision.KEEP, move.to());
-      case DISCARD_STATE -> ReplayMetadata.decided(stored, id, StateDecision.DISCARD, move.to());
+      // If a sorted input has gone back in time, the state still matches its offset, so a decision
+      // alone would keep it. The partition must start over, without its state and its time.
+      case DISCARD_STATE ->
+          readsSort
+              ? ReplayMetadata.rewound(stored, id, move.to(), replay.since())
+              : ReplayMetadata.decided(stored, id, StateDecision.DISCARD, move.to());
       case FROM_DATABASE -> {
         // The database is expected to contain the records before this offset. For the dead-letter
         // topic, expect none, because it is unknown which of them the database contains.

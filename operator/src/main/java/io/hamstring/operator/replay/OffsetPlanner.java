@@ -45,6 +45,7 @@ record OffsetPlanner(
                 logs, partition -> offsets.getOrDefault(partition, logs.get(partition).end()));
           }
           case SKIP -> request.offsets().stream().map(position -> skip(position, waiting));
+          case SKIP_TIMER -> request.timers().stream().map(timer -> skip(logs, timer, waiting));
           case KEEP_STATE, DISCARD_STATE -> decide(logs, waiting);
           default -> request.offsets().stream().map(position -> moveTo(logs, position, waiting));
         };
@@ -222,6 +223,24 @@ record OffsetPlanner(
     }
     return new Replay.Move(
         partition, log.topicId(), from, Math.min(log.end(), waiting.offsetAfter(position)));
+  }
+
+  /** Plans the skip of a blocking timer. The offset stays, because a timer consumes no record. */
+  private Replay.Move skip(
+      Map<Partition, StageGroup.Log> logs,
+      ReplayRequest.TimerRef timer,
+      WaitingPartitions waiting) {
+    var partition = WaitingPartitions.partitionOf(timer);
+    var offset = offsetIn(partition);
+    if (!timer.id().equals(waiting.atTimer().get(partition))
+        || offset.isEmpty()
+        || !logs.containsKey(partition)) {
+      throw ReplayException.permanent(
+          "no timer with the ID %s blocks %s. The PoisonRecords condition identifies the timer"
+              .formatted(timer.id(), partition));
+    }
+    return new Replay.Move(
+        partition, logs.get(partition).topicId(), offset.get(), offset.get(), timer.id());
   }
 
   List<Replay.Move> deadLetters(List<Replay> history) {

@@ -75,8 +75,17 @@ public record Replay(
     }
   }
 
-  /** How a request changes the stage's offset in one partition. */
-  public record Move(Partition partition, String topicId, long from, long to) {}
+  /**
+   * How a request changes the stage's offset in one partition.
+   *
+   * @param timer the ID of the timer to skip, or null
+   */
+  public record Move(Partition partition, String topicId, long from, long to, String timer) {
+
+    public Move(Partition partition, String topicId, long from, long to) {
+      this(partition, topicId, from, to, null);
+    }
+  }
 
   /**
    * The partitions and records that a request affects.
@@ -114,7 +123,8 @@ public record Replay(
   /** The result of a request that came with the resource, and may have run for an earlier one. */
   static Replay notRun(ReplaySpec spec, Instant now) {
     var action = ReplayRequest.Action.valueOf(spec.action.name());
-    return of(new ReplayRequest(spec.stage, spec.id, action, null, List.of(), false), now)
+    return of(
+            new ReplayRequest(spec.stage, spec.id, action, null, List.of(), List.of(), false), now)
         .withFingerprint("")
         .in(
             Phase.FAILED,

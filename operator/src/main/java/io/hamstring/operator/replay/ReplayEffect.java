@@ -3,6 +3,7 @@ package io.hamstring.operator.replay;
 import io.hamstring.contract.StageType;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
+import io.hamstring.operator.spec.SortedChains;
 import java.util.Set;
 
 /** Describes the effect of a replay on the workers, as a phrase that can follow "would". */
@@ -25,23 +26,75 @@ final class ReplayEffect {
     return replay.action().isRewind()
         && movedPartitions(replay) > 0
         && !hasLookBack(stage)
-        && (workers.hasState() || workers.reports().isEmpty() && stage.type() == StageType.CUSTOM);
+        && (workers.hasState()
+            || stage.type() == StageType.SORT
+            || workers.reports().isEmpty() && stage.type() == StageType.CUSTOM);
   }
 
   static String of(Replay replay, PipelineStage stage, StageWorkers workers) {
     var partitions = count(replay.moves().size(), "partition");
     return switch (replay.action()) {
       case SKIP -> "skip " + count(replay.records(), "record");
+      case SKIP_TIMER -> effectOnTimers(replay, workers);
       case DEAD_LETTERS ->
           "process up to " + replay.records() + " records from the dead-letter topic";
       case KEEP_STATE -> "continue in " + partitions + " with the state stored in the changelog";
-      case DISCARD_STATE -> "clear the state of " + partitions + ", and continue without it";
+      case DISCARD_STATE ->
+          "clear the state of " + partitions + withTimers(workers) + ", and continue without it";
       case FROM_DATABASE -> effectOnDatabase(replay, stage);
       case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->
           replay.action() == ReplayRequest.Action.FROM_OFFSETS && replay.records() == 0
-              ? "try the next record of " + partitions + " with all its attempts"
+              ? "try the next record "
+                  + (workers.hasTimers() ? "or timer " : "")
+                  + "of "
+                  + partitions
+                  + " with all its attempts"
               : effectOnRecords(replay, stage) + effectOnState(replay, stage, workers);
     };
+  }
+
+  /** Further sentences for a stage of a sorted chain, whose time cannot go back; or nothing. */
+  static String onSortedChain(Replay replay, PipelineStage stage, SortedChains chains) {
+    var isRewind = replay.action().isRewind();
+    var repeats =
+        isRewind
+            ? replay.moves().stream().anyMatch(move -> move.to() < move.from())
+            : replay.action() == ReplayRequest.Action.DEAD_LETTERS && replay.records() > 0;
+    var text = new StringBuilder();
+    if (SortedChains.isSort(stage)) {
+      if (isRewind && movedPartitions(replay) > 0
+          || replay.action() == ReplayRequest.Action.DISCARD_STATE) {
+        text.append(". Buffered records that the sort does not read again are lost");
+      }
+      if (repeats) {
+        text.append(
+            ". The sort's output goes back in time, so readers that rely on its order must start"
+                + " over at the first repeated record");
+      }
+    }
+    var sorts = chains.sortsDownstreamOf(stage).stream().map(PipelineStage::name).toList();
+    if (repeats && !sorts.isEmpty()) {
+      text.append(
+          (". The results are late at the sort %s, and are rejected or get a later timestamp as its"
+                  + " config.late says")
+              .formatted(String.join(" and ", sorts)));
+    }
+    return text.toString();
+  }
+
+  /** Only running workers know a timer's key and name, so only the dry run shows them. */
+  private static String effectOnTimers(Replay replay, StageWorkers workers) {
+    var first = replay.moves().getFirst();
+    var timer = workers.blockingTimers().get(first.partition());
+    return "skip "
+        + count(replay.moves().size(), "timer")
+        + (timer == null || !timer.id().equals(first.timer())
+            ? ""
+            : (replay.moves().size() == 1 ? ": " : ", such as ") + timer.describe());
+  }
+
+  private static String withTimers(StageWorkers workers) {
+    return workers.hasTimers() ? ", including the pending timers" : "";
   }
 
   private static String effectOnDatabase(Replay replay, PipelineStage stage) {
@@ -72,7 +125,11 @@ final class ReplayEffect {
     long moved = movedPartitions(replay);
     var cleared = "the state of " + count(moved, "partition") + CLEARED;
     if (losesState(replay, stage, workers)) {
-      return (workers.hasState() ? "; " : "; if the stage is stateful, ") + cleared;
+      return (workers.hasState() || SortedChains.isSort(stage)
+              ? "; "
+              : "; if the stage is stateful, ")
+          + cleared
+          + withTimers(workers);
     }
     return moved > 0 && hasLookBack(stage)
         ? "; " + cleared + REFILLED + " from earlier records"

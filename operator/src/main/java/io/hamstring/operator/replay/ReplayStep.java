@@ -6,6 +6,7 @@ import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReplayRequest;
+import io.hamstring.operator.spec.SortedChains;
 import io.hamstring.operator.telemetry.GroupHistory;
 import io.hamstring.operator.telemetry.Partition;
 import java.time.Duration;
@@ -110,9 +111,7 @@ record ReplayStep(
       if (earlierRun.isPresent()) {
         return earlierRun.get();
       }
-      if (request.action().isAboutState() && workers.reports().isEmpty()) {
-        throw ReplayException.temporary("no worker has reported which partitions are blocked");
-      }
+      requireFittingWaits(request);
       group.requireOnlyOwnMembers();
       var moves =
           request.action() == ReplayRequest.Action.FROM_DATABASE
@@ -131,6 +130,23 @@ record ReplayStep(
       }
       ReplayRetention.requireRoomFor(planned, history);
       return planned.in(Replay.Phase.STOPPING, "the stage's workers stop", now);
+    }
+  }
+
+  private void requireFittingWaits(ReplayRequest request) {
+    var action = request.action();
+    if ((action.isAboutState() || action == ReplayRequest.Action.SKIP_TIMER)
+        && workers.reports().isEmpty()) {
+      throw ReplayException.temporary("no worker has reported which partitions are blocked");
+    }
+    for (var position : request.offsets()) {
+      var partition = WaitingPartitions.partitionOf(position);
+      if (action == ReplayRequest.Action.SKIP && workers.isBlockedByTimers(partition)) {
+        throw ReplayException.permanent(
+            ("%s is blocked by a timer, so skipping a record would lose that record without"
+                    + " unblocking the partition. The stage's conditions give the remedy")
+                .formatted(partition));
+      }
     }
   }
 
@@ -201,7 +217,7 @@ record ReplayStep(
           case FROM_BEGINNING, FROM_TIME, DEAD_LETTERS -> true;
           case FROM_OFFSETS ->
               !request.offsets().stream().allMatch(workers.waiting(request.action())::isBlockedAt);
-          case SKIP, KEEP_STATE, DISCARD_STATE, FROM_DATABASE -> false;
+          case SKIP, SKIP_TIMER, KEEP_STATE, DISCARD_STATE, FROM_DATABASE -> false;
         };
   }
 
@@ -233,7 +249,8 @@ record ReplayStep(
     Map<Partition, StageGroup.Offset> committed;
     try (var group = groups.get()) {
       committed = group.stableOffsets();
-      var offsets = new OffsetCommit(replay, committed).offsets(stage, history);
+      boolean readsSort = SortedChains.of(pipeline).hasSortedInput(stage);
+      var offsets = new OffsetCommit(replay, committed, readsSort).offsets(stage, history);
       if (!offsets.isEmpty()) {
         group.fenceWorkers();
         group.commit(offsets);
@@ -295,6 +312,7 @@ record ReplayStep(
 
   private String effectOf(Replay replay, Map<Partition, StageGroup.Offset> committed) {
     return ReplayEffect.of(replay, stage, workers)
+        + ReplayEffect.onSortedChain(replay, stage, SortedChains.of(pipeline))
         + new MissingOffsets(committed).describe(replay, groupHistory);
   }
 }

@@ -1,13 +1,17 @@
 package io.hamstring.operator.replay;
 
+import com.google.common.collect.Maps;
+import io.hamstring.contract.report.BlockedTimer;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.operator.spec.ReplayRequest.Action;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.TimeReports;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +26,8 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
 
   /**
    * The blocked partitions that a request with this action can resume. After partitions were added,
-   * each store still matches its offset, so it cannot be discarded.
+   * each store still matches its offset, so it cannot be discarded. If the input has gone back in
+   * time, the state cannot be kept.
    */
   WaitingPartitions waiting(Action action) {
     var atRecord = new HashMap<Partition, Long>();
@@ -36,9 +41,11 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
               var partition = Partition.of(wait.partition());
               var waiting = wait.partition().waiting();
               boolean isDecided =
-                  wait.is(ProblemCode.PARTITIONS_ADDED)
-                      ? action == Action.KEEP_STATE
-                      : wait.is(ProblemCode.STATE_MISMATCH, ProblemCode.UNPROVEN_STATE);
+                  switch (wait.code()) {
+                    case PARTITIONS_ADDED -> action == Action.KEEP_STATE;
+                    case TIME_WENT_BACK -> action == Action.DISCARD_STATE;
+                    default -> wait.is(ProblemCode.STATE_MISMATCH, ProblemCode.UNPROVEN_STATE);
+                  };
               boolean isCommitted = waiting.offset() < wait.partition().committed();
               if (isDecided && !isCommitted) {
                 forDecision.put(partition, waiting.offset());
@@ -53,7 +60,32 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
                 batchEnds.put(partition, waiting.endOffset());
               }
             });
-    return new WaitingPartitions(atRecord, forDecision, batchEnds, inLookBack);
+    var atTimer = Map.copyOf(Maps.transformValues(blockingTimers(), BlockedTimer::id));
+    return new WaitingPartitions(atRecord, forDecision, batchEnds, inLookBack, atTimer);
+  }
+
+  Map<Partition, BlockedTimer> blockingTimers() {
+    var timers = new HashMap<Partition, BlockedTimer>();
+    problems()
+        .forEach(
+            wait ->
+                TimeReports.blockedTimerOf(wait)
+                    .ifPresent(timer -> timers.put(Partition.of(wait.partition()), timer)));
+    return timers;
+  }
+
+  /** Whether the partition is blocked because of its timers, and not by its next record. */
+  boolean isBlockedByTimers(Partition partition) {
+    return problems()
+        .filter(wait -> wait.is(ProblemCode.TIMER_FAILED, ProblemCode.TIMERS_UNSUPPORTED))
+        .anyMatch(wait -> Partition.of(wait.partition()).equals(partition));
+  }
+
+  boolean hasTimers() {
+    return reports.stream()
+        .flatMap(report -> Stream.ofNullable(report.extensions().time()))
+        .flatMap(time -> time.partitions().stream())
+        .anyMatch(time -> time.timers() != null);
   }
 
   boolean hasCommitted(Partition partition, long offset) {
@@ -63,6 +95,7 @@ public record StageWorkers(boolean isScaledToZero, boolean hasPods, List<WorkerR
 
   boolean hasState() {
     return reports.stream().anyMatch(report -> report.diagnostics().state() != null)
+        || hasTimers()
         || problems().anyMatch(problem -> problem.is(ProblemCode.DEAD_LETTERS_REFUSED));
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 final class StoredMoves {
 
+  /** A request lists at most this many timers, so the packed form needs no timer IDs. */
   private static final int MAX_LISTED = 1000;
 
   /** The bytes taken by the field names and punctuation in one partition's JSON. */
@@ -38,9 +39,12 @@ final class StoredMoves {
   static int bytesOf(List<Replay.Move> moves) {
     return moves.size() > MAX_LISTED
         ? packed(moves).stream().mapToInt(String::length).sum()
-        : moves.stream()
-            .mapToInt(move -> FIELD_BYTES + topicOf(move).length() + offsetsOf(move).length())
-            .sum();
+        : moves.stream().mapToInt(StoredMoves::listedBytesOf).sum();
+  }
+
+  private static int listedBytesOf(Replay.Move move) {
+    int timer = move.timer() == null ? 0 : ",\"timer\":\"\"".length() + move.timer().length();
+    return FIELD_BYTES + topicOf(move).length() + offsetsOf(move).length() + timer;
   }
 
   private static ReplayPartitionStatus listed(Replay.Move move) {
@@ -50,6 +54,7 @@ final class StoredMoves {
     status.partition = move.partition().number();
     status.formerOffset = move.from();
     status.offset = move.to();
+    status.timer = move.timer();
     return status;
   }
 
@@ -92,7 +97,8 @@ final class StoredMoves {
         new Partition(stored.topic, stored.partition),
         stored.topicId,
         stored.formerOffset,
-        stored.offset);
+        stored.offset,
+        stored.timer);
   }
 
   private static Optional<List<Replay.Move>> unpacked(List<String> topics) {

@@ -15,12 +15,14 @@ import java.util.Objects;
  * @param batchEnds for the partitions that are blocked by a whole record batch, the offset after it
  * @param inLookBack the partitions that are blocked by a record before their committed offset,
  *     which the stage rereads to rebuild its state
+ * @param atTimer the partitions that are blocked by a failing timer, with its ID
  */
 record WaitingPartitions(
     Map<Partition, Long> atRecord,
     Map<Partition, Long> forDecision,
     Map<Partition, Long> batchEnds,
-    Map<Partition, Long> inLookBack) {
+    Map<Partition, Long> inLookBack,
+    Map<Partition, String> atTimer) {
 
   /**
    * Reconstructs which partitions were blocked when the request was validated, using the replay's
@@ -45,7 +47,9 @@ record WaitingPartitions(
     } else {
       atRecord.keySet().retainAll(unmoved.keySet());
     }
-    return new WaitingPartitions(atRecord, unmoved, batchEnds, inLookBack);
+    var atTimer = new HashMap<Partition, String>();
+    request.timers().forEach(timer -> atTimer.put(partitionOf(timer), timer.id()));
+    return new WaitingPartitions(atRecord, unmoved, batchEnds, inLookBack, atTimer);
   }
 
   /** Whether the record blocks its partition, as the next record or in a look-back. */
@@ -67,6 +71,10 @@ record WaitingPartitions(
     return isBlockedAt(position)
         ? Math.max(next, batchEnds.getOrDefault(partitionOf(position), next))
         : next;
+  }
+
+  static Partition partitionOf(ReplayRequest.TimerRef timer) {
+    return new Partition(timer.topic(), timer.partition());
   }
 
   static Partition partitionOf(ReplayRequest.Position position) {

@@ -183,7 +183,8 @@ public record AppliedSpec(
     return Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
   }
 
-  private static Stream<String> reasonsOf(HamstringPipeline resource) {
+  /** The reasons of all conditions in the status. */
+  public static Stream<String> reasonsOf(HamstringPipeline resource) {
     return Optional.ofNullable(resource.getStatus()).map(status -> status.conditions).stream()
         .flatMap(List::stream)
         .map(condition -> condition.reason)

@@ -104,12 +104,9 @@ final class DesiredStateMatcher {
       return true;
     }
     if (desired.isContainerNode()) {
-      for (var element : desired) {
-        if (desired.isArray() || !isEmpty(element)) {
-          return false;
-        }
-      }
-      return true;
+      return desired.isArray()
+          ? desired.isEmpty()
+          : desired.valueStream().allMatch(DesiredStateMatcher::isEmpty);
     }
     return desired.isNumber() && desired.asDouble() == 0
         || desired.isBoolean() && !desired.asBoolean()

@@ -18,6 +18,7 @@ import io.hamstring.operator.spec.Mappers;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.spec.Wiring;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import java.util.HashSet;
@@ -124,6 +125,17 @@ public final class PipelineObjects {
    * for a stage that the pipeline no longer has. Nobody replaces the pods of draining stages.
    */
   public boolean hasOutdatedPods(Pipeline pipeline) {
+    return outdatedPods(pipeline).findAny().isPresent();
+  }
+
+  /** Whether an outdated pod writes to the topic, or its configuration is gone. */
+  public boolean hasOutdatedWriter(Pipeline pipeline, String topic) {
+    return outdatedPods(pipeline)
+        .map(pod -> settingsOf(pod.getSpec()).map(Wiring::of))
+        .anyMatch(wiring -> wiring.isEmpty() || wiring.get().outputs().contains(topic));
+  }
+
+  private Stream<Pod> outdatedPods(Pipeline pipeline) {
     var draining = new HashSet<String>();
     var versions = new HashSet<String>();
     for (var stage : pipeline.stages()) {
@@ -134,7 +146,7 @@ public final class PipelineObjects {
     }
     return pods.stream()
         .filter(pod -> !draining.contains(stageOf(pod)))
-        .anyMatch(pod -> !versions.contains(ReservedPodNames.templateOf(pod.getMetadata())));
+        .filter(pod -> !versions.contains(ReservedPodNames.templateOf(pod.getMetadata())));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.hamstring.operator.resources;
 
+import com.google.common.hash.Hashing;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,15 +12,11 @@ import io.hamstring.operator.spec.SpecProblem;
 import io.hamstring.operator.spec.SpecResolution;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +34,6 @@ public final class RoleTokenKeyStore {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoleTokenKeyStore.class);
   private static final String ENTRY = "key";
-  private static final String MAC = "HmacSHA256";
   private static final int KEY_BYTES = 32;
 
   private final KubernetesClient client;
@@ -60,13 +56,7 @@ public final class RoleTokenKeyStore {
   }
 
   private static String token(byte[] key, String text) {
-    try {
-      var mac = Mac.getInstance(MAC);
-      mac.init(new SecretKeySpec(key, MAC));
-      return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("every Java platform has " + MAC, impossible);
-    }
+    return Hashing.hmacSha256(key).hashString(text, StandardCharsets.UTF_8).toString();
   }
 
   /**

@@ -144,7 +144,7 @@ public final class StageDeployment {
         .orElse(Strategy.START_FIRST);
   }
 
-  private static Optional<StartProblem> refusal(DeploymentStatus status) {
+  static Optional<StartProblem> refusal(DeploymentStatus status) {
     return status.getConditions().stream()
         .filter(
             condition ->

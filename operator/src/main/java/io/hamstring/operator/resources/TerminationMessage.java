@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.hamstring.contract.report.ProblemCode;
+import io.hamstring.operator.message.Advice;
 import io.hamstring.operator.spec.Mappers;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -79,13 +80,13 @@ public final class TerminationMessage {
   }
 
   /** The remedy if the worker cannot load a class or library, or else empty. */
-  public static Optional<String> classPathRemedy(String message) {
+  public static Optional<Advice> classPathRemedy(String message) {
     return codeIn(message)
         .map(
             code ->
                 switch (code) {
-                  case MISSING_LIBRARY -> "add the stage's libraries to the worker's image";
-                  case MISSING_CLASS -> "correct the name, or add the class to the worker's image";
+                  case MISSING_LIBRARY -> Advice.ADD_LIBRARIES;
+                  case MISSING_CLASS -> Advice.ADD_CLASS;
                   default -> null;
                 });
   }

@@ -56,12 +56,7 @@ final class WorkerCounts {
     long generation =
         Optional.ofNullable(deployment.getMetadata().getGeneration()).orElse(observed);
     var settled = observed >= generation && updated >= wanted && all <= wanted;
-    var refused =
-        status.stream()
-            .flatMap(s -> s.getConditions().stream())
-            .filter(c -> "ReplicaFailure".equals(c.getType()) && "True".equals(c.getStatus()))
-            .map(c -> c.getMessage())
-            .findFirst();
+    var refused = status.flatMap(StageDeployment::refusal).map(StartProblem::reason);
     return new StageWorkerStatus(
         stage.name(),
         wanted,

@@ -340,7 +340,10 @@ final class WorkerPodReader {
       return new Cause(reason, "correct the spec");
     }
     return new Cause(
-        reason + TerminationMessage.classPathRemedy(message).map("; "::concat).orElse(""));
+        reason
+            + TerminationMessage.classPathRemedy(message)
+                .map(advice -> "; " + advice.text())
+                .orElse(""));
   }
 
   private static Optional<String> unscheduled(Pod pod) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hamstring.api.v1alpha1.HamstringPipelineCrd;
+import io.hamstring.operator.message.ReportedText;
 import io.hamstring.operator.spec.Mappers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,14 +59,13 @@ public final class CrdVersionCheck implements AutoCloseable {
   /** The missing fields and what to do; empty if none is missing. */
   public Optional<String> problem() {
     var fields = missingFields;
-    var more = fields.size() - MAX_FIELDS_NAMED;
+
     return fields.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "the CustomResourceDefinition hamstringpipelines.hamstring.io is older than this"
                 + " operator and lacks "
-                + fields.stream().limit(MAX_FIELDS_NAMED).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "")
+                + ReportedText.listed(fields, MAX_FIELDS_NAMED)
                 + "; apply the CRD of this release: until then these fields cannot be set in a"
                 + " spec, and are missing in the status");
   }

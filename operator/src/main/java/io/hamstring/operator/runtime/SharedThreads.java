@@ -33,7 +33,7 @@ public final class SharedThreads implements Executor, AutoCloseable {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            new DaemonThreads(name),
+            Thread.ofPlatform().daemon().name(name).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     timer = new TaskThread(name + "-timer");
   }

@@ -22,7 +22,8 @@ public final class TaskThread implements AutoCloseable {
 
   public TaskThread(String name) {
     this.name = name;
-    this.executor = new ScheduledThreadPoolExecutor(1, new DaemonThreads(name));
+    this.executor =
+        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name(name).factory());
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 

@@ -19,7 +19,7 @@ public final class TimeLimit {
   public static <T> T call(String name, Duration limit, Callable<T> work)
       throws InterruptedException, ExecutionException, TimeoutException {
     var task = new FutureTask<>(work);
-    new DaemonThreads(name).newThread(task).start();
+    Thread.ofPlatform().daemon().name(name).start(task);
     try {
       return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } finally {

@@ -68,6 +68,12 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
           node.path(),
           "uses the schema registry, but the monitoring topics contain plain JSON",
           "remove inputs.valueFormat, inputs.keyFormat and outputs.schemas");
+    } else if (node.type() == StageType.SORT) {
+      problems.add(
+          node.path(),
+          "uses the schema registry, but a stage of type sort forwards keys and values unchanged",
+          "remove inputs.valueFormat, inputs.keyFormat and outputs.schemas, and set the formats in"
+              + " the stage that reads this one");
     }
     if (registry == null) {
       problems.add(
@@ -76,10 +82,13 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
           "set " + FIELD + ".url");
       return FormatSettings.NONE;
     }
+    // A repartition stage writes decoded keys, because the raw bytes of equal keys differ between
+    // schemas, and from a key that is taken from the value.
+    boolean isRepartition = node.type() == StageType.REPARTITION;
     var tableTopics =
         graph.outputsOf(node).stream()
             .map(output -> output.topic())
-            .filter(topic -> readsKeys(node) && graph.isLookupTable(topic))
+            .filter(topic -> readsKeys(node) && (isRepartition || graph.isLookupTable(topic)))
             .distinct()
             .toList();
     return new FormatSettings(
@@ -149,7 +158,11 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
         boolean hasSchema =
             outputs.stream()
                 .anyMatch(to -> to.topic().equals(output.topic()) && to.value() != null);
-        if (graph.inputsOf(reader).contains(output.topic()) && hasSchema != readsValues(reader)) {
+        boolean isMismatch =
+            hasSchema
+                ? !readsValues(reader) && !forwardsValues(reader)
+                : readsValues(reader) && !forwardsValues(writer);
+        if (graph.inputsOf(reader).contains(output.topic()) && isMismatch) {
           problems.warn(
               reader.path() + ".inputs.valueFormat",
               "is %s, but stage '%s' has %s schema for the values of %s in outputs.schemas"
@@ -161,6 +174,11 @@ record FormatResolver(SchemaRegistrySpec registry, StageGraph graph, ProblemColl
         }
       }
     }
+  }
+
+  /** Whether the stage's output values keep the format of its input values by default. */
+  private static boolean forwardsValues(Node node) {
+    return node.type() == StageType.REPARTITION || node.type() == StageType.SORT;
   }
 
   private Registry access(SecretFiles files) {

@@ -5,7 +5,9 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.KubernetesNames;
 import io.hamstring.contract.report.TrialPolicy;
+import io.hamstring.contract.settings.InvalidSettingsException;
 import io.hamstring.contract.settings.LookupTableSettings;
+import io.hamstring.contract.settings.RepartitionSettings;
 import io.hamstring.contract.settings.WorkerSettings;
 import java.time.Duration;
 import java.util.Collections;
@@ -65,7 +67,7 @@ public record PipelineStage(
   }
 
   public PipelineStage withInputs(List<String> topics) {
-    return with(settings.withInputs(topics), standby, replicaPolicy, template);
+    return with(settings.withInputs(topics), standby, replicaPolicy, template, secretsHash);
   }
 
   /**
@@ -81,48 +83,41 @@ public record PipelineStage(
         settings
             .with(stage.withStatePerInput(stage.statePerInput() || stage.inputs().size() == 1))
             .withInputs(Stream.concat(stage.inputs().stream(), former.stream()).toList());
-    return with(draining, standby, replicaPolicy, template);
+    return with(draining, standby, replicaPolicy, template, secretsHash);
   }
 
   public PipelineStage with(WorkerSettings other) {
-    return with(other, standby, replicaPolicy, template);
+    return with(other, standby, replicaPolicy, template, secretsHash);
   }
 
   public PipelineStage withoutStandby() {
-    return with(settings.withStandbyStart(false), 0, replicaPolicy, template);
+    return with(settings.withStandbyStart(false), 0, replicaPolicy, template, secretsHash);
   }
 
   public PipelineStage with(ReplicaPolicy other) {
-    return with(settings, standby, other, template);
+    return with(settings, standby, other, template, secretsHash);
   }
 
   PipelineStage with(WorkerPodOverrides other) {
-    return with(settings, standby, replicaPolicy, other);
+    return with(settings, standby, replicaPolicy, other, secretsHash);
   }
 
   PipelineStage withSecrets(String hash) {
-    return new PipelineStage(
-        settings,
-        replicaPolicy,
-        standby,
-        template,
-        hash,
-        secretFiles,
-        trialDuration,
-        isDraining,
-        suspend,
-        maxWait,
-        tablesWithoutWait);
+    return with(settings, standby, replicaPolicy, template, hash);
   }
 
   private PipelineStage with(
-      WorkerSettings newSettings, int standbys, ReplicaPolicy policy, WorkerPodOverrides pods) {
+      WorkerSettings newSettings,
+      int standbys,
+      ReplicaPolicy policy,
+      WorkerPodOverrides pods,
+      String hash) {
     return new PipelineStage(
         newSettings,
         policy,
         standbys,
         pods,
-        secretsHash,
+        hash,
         secretFiles,
         trialDuration,
         isDraining,
@@ -200,6 +195,19 @@ public record PipelineStage(
   /** The topics of its lookup tables. */
   public List<String> lookupTopics() {
     return settings.stage().lookupTables().stream().map(LookupTableSettings::topic).toList();
+  }
+
+  /**
+   * Whether this is a {@code repartition} stage that takes the timestamps of an input topic from a
+   * field. False if its {@code config} is invalid.
+   */
+  boolean setsTimestampOf(String input) {
+    try {
+      return type() == StageType.REPARTITION
+          && RepartitionSettings.of(settings.stage().config(), inputTopics()).setsTimestamp(input);
+    } catch (InvalidSettingsException _) {
+      return false;
+    }
   }
 
   /** The output topics, without the dead-letter topic. */

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  *
  * @param time null unless the action needs it
  * @param offsets empty unless the action needs them
+ * @param timers empty unless the action needs them
  */
 public record ReplayRequest(
     String stage,
@@ -19,18 +20,21 @@ public record ReplayRequest(
     Action action,
     Instant time,
     List<Position> offsets,
+    List<TimerRef> timers,
     boolean isDryRun) {
 
   public ReplayRequest {
     offsets = List.copyOf(offsets);
+    timers = List.copyOf(timers);
   }
 
   /** A short hash of what the request does. It is stored, so its format must not change. */
   public String fingerprint() {
     var positions =
-        offsets.stream()
-            .map(
-                position -> position.topic() + ":" + position.partition() + ":" + position.offset())
+        Stream.concat(
+                offsets.stream()
+                    .map(one -> one.topic() + ":" + one.partition() + ":" + one.offset()),
+                timers.stream().map(one -> one.topic() + ":" + one.partition() + ":" + one.id()))
             .sorted()
             .collect(joining(" "));
     return ContentHash.of(action.id() + " " + time + " " + positions).substring(0, 6);
@@ -42,6 +46,7 @@ public record ReplayRequest(
     FROM_TIME("fromTime"),
     FROM_OFFSETS("fromOffsets"),
     SKIP("skip"),
+    SKIP_TIMER("skipTimer"),
     DEAD_LETTERS("deadLetters"),
     KEEP_STATE("keepState"),
     DISCARD_STATE("discardState"),
@@ -76,4 +81,7 @@ public record ReplayRequest(
 
   /** The location of a record in Kafka. */
   public record Position(String topic, int partition, long offset) {}
+
+  /** A timer of an input partition, identified by the ID that its worker reports. */
+  public record TimerRef(String topic, int partition, String id) {}
 }

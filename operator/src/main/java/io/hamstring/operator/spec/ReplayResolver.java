@@ -48,6 +48,9 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
     boolean needsOffsets =
         action == ReplayRequest.Action.FROM_OFFSETS || action == ReplayRequest.Action.SKIP;
     var offsets = spec.offsets == null ? List.<ReplaySpec.RecordPosition>of() : spec.offsets;
+    var timers = spec.timers == null ? List.<ReplaySpec.TimerRef>of() : spec.timers;
+    requireIf(
+        action == ReplayRequest.Action.SKIP_TIMER, !timers.isEmpty(), path + ".timers", action);
     requireIf(action == ReplayRequest.Action.FROM_TIME, spec.time != null, path + ".time", action);
     requireIf(needsOffsets, !offsets.isEmpty(), path + ".offsets", action);
     if (action == ReplayRequest.Action.DEAD_LETTERS) {
@@ -62,6 +65,7 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
         action,
         time(path, spec.time),
         positions(path, offsets, topicsFor(action, node)),
+        timers(path, timers, graph.inputsOf(node)),
         spec.dryRun);
   }
 
@@ -76,11 +80,15 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
   }
 
   private void checkDeadLetters(String path, StageGraph.Node node) {
-    if (node.type() == StageType.DETECTOR && node.spec().processor == null) {
+    if (node.type() == StageType.SORT
+        || node.type() == StageType.DETECTOR && node.spec().processor == null) {
       problems.add(
           path + ".action",
-          "a detector is stateful, and its state is tied to its input partitions",
-          "use fromTime instead");
+          "a %s is stateful, and its state is tied to its input partitions"
+              .formatted(node.type().id()),
+          node.type() == StageType.SORT
+              ? "remove the request; a late record would be late again"
+              : "use fromTime instead");
     } else if (node.spec().onPoison.deadLetterTopic == null) {
       problems.add(
           path + ".action", "the stage has no onPoison.deadLetterTopic", "remove the request");
@@ -123,16 +131,37 @@ record ReplayResolver(StageGraph graph, ProblemCollector problems) {
     var positions = new ArrayList<ReplayRequest.Position>();
     for (var offset : offsets) {
       var field = path + ".offsets[" + positions.size() + "]";
-      if (!inputs.contains(offset.topic)) {
-        problems.add(
-            field + ".topic",
-            "the stage does not read " + offset.topic,
-            "use " + String.join(" or ", inputs));
-      } else if (!partitions.add(offset.topic + "-" + offset.partition)) {
+      if (checkTopic(field, offset.topic, inputs)
+          && !partitions.add(offset.topic + "-" + offset.partition)) {
         problems.add(field, "lists a partition more than once", "give each partition one offset");
       }
       positions.add(new ReplayRequest.Position(offset.topic, offset.partition, offset.offset));
     }
     return positions;
+  }
+
+  private List<ReplayRequest.TimerRef> timers(
+      String path, List<ReplaySpec.TimerRef> written, List<String> inputs) {
+    var partitions = new HashSet<String>();
+    var timers = new ArrayList<ReplayRequest.TimerRef>();
+    for (var timer : written) {
+      var field = path + ".timers[" + timers.size() + "]";
+      if (checkTopic(field, timer.topic, inputs)
+          && !partitions.add(timer.topic + "-" + timer.partition)) {
+        problems.add(field, "lists a partition more than once", "give each partition one timer");
+      }
+      timers.add(new ReplayRequest.TimerRef(timer.topic, timer.partition, timer.id));
+    }
+    return timers;
+  }
+
+  private boolean checkTopic(String field, String topic, List<String> inputs) {
+    if (!inputs.contains(topic)) {
+      problems.add(
+          field + ".topic",
+          "the stage does not read " + topic,
+          "use " + String.join(" or ", inputs));
+    }
+    return inputs.contains(topic);
   }
 }

@@ -14,6 +14,8 @@ import java.util.Map;
  * @param pipelineInputs the topics that the pipeline reads. If one exists with a given replication
  *     factor, the cluster has enough brokers for it.
  * @param holdsDeadLetters whether it is the dead-letter topic of a stage
+ * @param hasFieldTimestamps whether its records take their timestamps from a field, so that they
+ *     can be older than the retention of any upstream topic
  */
 public record RequiredTopic(
     String name,
@@ -23,13 +25,16 @@ public record RequiredTopic(
     Growth growth,
     List<String> retentionSources,
     List<String> pipelineInputs,
-    boolean holdsDeadLetters) {
+    boolean holdsDeadLetters,
+    boolean hasFieldTimestamps) {
 
   /** New partitions move keys away from the state that a stage has for them. */
   public enum Growth {
     ALLOWED,
     UNLESS_READ_WITH_STATE,
     FORBIDDEN,
+    /** The reader is known to be stateful, even before it has a changelog. */
+    FORBIDDEN_FOR_STATE,
     /** Partitions have no order among each other, so a moved key has no latest value. */
     FORBIDDEN_FOR_LOOKUP_TABLE
   }
@@ -38,6 +43,19 @@ public record RequiredTopic(
     config = Map.copyOf(config);
     retentionSources = List.copyOf(retentionSources);
     pipelineInputs = List.copyOf(pipelineInputs);
+  }
+
+  public RequiredTopic withPartitions(int count) {
+    return new RequiredTopic(
+        name,
+        count,
+        replicationFactor,
+        config,
+        growth,
+        retentionSources,
+        pipelineInputs,
+        holdsDeadLetters,
+        hasFieldTimestamps);
   }
 
   public boolean mayGrow() {

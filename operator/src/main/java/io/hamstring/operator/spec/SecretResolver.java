@@ -3,6 +3,7 @@ package io.hamstring.operator.spec;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
+import io.hamstring.operator.message.Advice;
 import io.hamstring.operator.spec.SecretKeyReference.Content;
 import io.hamstring.operator.spec.SecretKeyReference.Source;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ public final class SecretResolver {
 
   private SecretResolver(
       Pipeline pipeline, Map<Source, SecretContent> contents, boolean isWatched) {
-    this.afterRemedy = isWatched ? "; the operator detects the change automatically" : "";
+    this.afterRemedy = isWatched ? Advice.CHANGE_IS_DETECTED.text() : "";
     this.pipeline = pipeline;
     this.contents = contents;
   }
@@ -236,7 +237,7 @@ public final class SecretResolver {
                       key.source(),
                       key.key() == null ? "" : " (key '" + key.key() + "')",
                       pipeline.namespace()),
-              "create it or correct the name" + afterRemedy);
+              Advice.CREATE_SOURCE.text() + afterRemedy);
         }
       }
       case FORBIDDEN -> {

@@ -126,8 +126,9 @@ public final class SpecResolver {
     var pipeline = assemble(identity);
     if (pipeline != null) {
       warnOfIdleWorkers();
+      new SortedChainValidator(graph, SortedChains.of(pipeline), problems).validate();
     }
-    return pipeline;
+    return problems.hasProblems() ? null : pipeline;
   }
 
   private void warnOfIdleWorkers() {
@@ -212,6 +213,12 @@ public final class SpecResolver {
             access.workers().security(),
             consumerConfig,
             producerConfig);
+    var stages =
+        graph.nodes().stream()
+            .map(
+                node ->
+                    stage(identity, node, kafka, timeouts, templates.get(node), configs.get(node)))
+            .toList();
     return new Pipeline(
         identity,
         spec.suspend,
@@ -219,12 +226,8 @@ public final class SpecResolver {
         access,
         timeouts,
         spec.kafka.topics.create,
-        new TopicResolver(graph, spec.kafka.topics, topicConfig).resolve(spec.audit.topic),
-        graph.nodes().stream()
-            .map(
-                node ->
-                    stage(identity, node, kafka, timeouts, templates.get(node), configs.get(node)))
-            .toList(),
+        new TopicResolver(graph, spec.kafka.topics, topicConfig).resolve(spec.audit.topic, stages),
+        stages,
         alerts(spec.alerts),
         new FencingSettings(
             spec.fencing.enabled,
@@ -319,7 +322,7 @@ public final class SpecResolver {
   /** Null if the stage writes no monitoring rows. */
   private String monitoringTopicPrefix(Node node) {
     return node.type() != StageType.MONITORING
-            && node.type() != StageType.CUSTOM
+            && !node.type().isGeneric()
             && !node.deliversOutsideKafka()
             && spec.monitoring != null
             && spec.monitoring.clickhouse != null

@@ -144,7 +144,7 @@ record StageGraph(List<Node> nodes, String prefix) {
     var outputs = new LinkedHashSet<Output>();
     for (var reader : nodes) {
       if (reader.inputStages().contains(writer.name())) {
-        outputs.add(new Output(topicBetween(writer, reader), asReader(reader.type())));
+        outputs.add(new Output(topicBetween(writer, reader), asPeer(reader.type())));
       }
     }
     writer.namedOutputs().forEach(topic -> outputs.add(new Output(topic, writer.outputReader())));
@@ -157,9 +157,12 @@ record StageGraph(List<Node> nodes, String prefix) {
     return outputsOf(writer).stream().anyMatch(output -> output.topic().equals(topic));
   }
 
-  /** A sql stage reads any format, and the writer's image may be older than that type. */
-  private static StageType asReader(StageType type) {
-    return type == StageType.SQL ? StageType.CUSTOM : type;
+  /**
+   * The type as adjacent stages see it: all generic types count as custom. A writer's image may be
+   * older than its reader's type.
+   */
+  static StageType asPeer(StageType type) {
+    return type.isGeneric() ? StageType.CUSTOM : type;
   }
 
   /** The stages that read a topic of {@code writer}, including its dead-letter topic. */

@@ -24,19 +24,6 @@ import java.util.Set;
  */
 record StageValidator(StageGraph graph, ProblemCollector problems) {
 
-  /** The possible input stages of each type. A custom stage can be anywhere. */
-  private static final Map<StageType, Set<StageType>> ALLOWED_INPUTS =
-      Map.of(
-          StageType.LOGSERVER, EnumSet.of(StageType.CUSTOM),
-          StageType.COLLECTOR, EnumSet.of(StageType.LOGSERVER, StageType.CUSTOM),
-          StageType.PREFILTER, EnumSet.of(StageType.COLLECTOR, StageType.CUSTOM),
-          StageType.INSPECTOR, EnumSet.of(StageType.PREFILTER, StageType.CUSTOM),
-          StageType.DETECTOR, EnumSet.of(StageType.INSPECTOR, StageType.DETECTOR, StageType.CUSTOM),
-          StageType.ALERTER, EnumSet.of(StageType.DETECTOR, StageType.ALERTER, StageType.CUSTOM),
-          StageType.MONITORING, EnumSet.noneOf(StageType.class),
-          StageType.SQL, EnumSet.complementOf(EnumSet.of(StageType.MONITORING)),
-          StageType.CUSTOM, EnumSet.allOf(StageType.class));
-
   private static final int MAX_CONFIG_MAP_BYTES = 1 << 20;
 
   static void validate(
@@ -68,8 +55,23 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
     }
   }
 
+  /** The possible input stages of a type. A custom stage can be anywhere. */
+  private static Set<StageType> allowedInputs(StageType reader) {
+    return switch (reader) {
+      case LOGSERVER -> EnumSet.of(StageType.CUSTOM);
+      case COLLECTOR -> EnumSet.of(StageType.LOGSERVER, StageType.CUSTOM);
+      case PREFILTER -> EnumSet.of(StageType.COLLECTOR, StageType.CUSTOM);
+      case INSPECTOR -> EnumSet.of(StageType.PREFILTER, StageType.CUSTOM);
+      case DETECTOR -> EnumSet.of(StageType.INSPECTOR, StageType.DETECTOR, StageType.CUSTOM);
+      case ALERTER -> EnumSet.of(StageType.DETECTOR, StageType.ALERTER, StageType.CUSTOM);
+      case MONITORING -> EnumSet.noneOf(StageType.class);
+      case SQL, REPARTITION, SORT -> EnumSet.complementOf(EnumSet.of(StageType.MONITORING));
+      case CUSTOM -> EnumSet.allOf(StageType.class);
+    };
+  }
+
   private void inputs(Node reader) {
-    var allowed = ALLOWED_INPUTS.get(reader.type());
+    var allowed = allowedInputs(reader.type());
     for (int i = 0; i < reader.inputStages().size(); i++) {
       var path = reader.path() + ".inputs.stages[" + i + "]";
       var name = reader.inputStages().get(i);
@@ -85,7 +87,7 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
             path,
             "is '" + name + "', a stage of type sql, which writes no topic",
             "read the input of that stage instead");
-      } else if (!allowed.contains(writer.get().type())) {
+      } else if (!allowed.contains(StageGraph.asPeer(writer.get().type()))) {
         problems.add(
             path,
             "is '%s' with type %s, whose records a stage of type %s cannot read"
@@ -111,6 +113,13 @@ record StageValidator(StageGraph graph, ProblemCollector problems) {
 
   private void className(Node node) {
     var processor = node.spec().processor;
+    if (processor != null
+        && (node.type() == StageType.REPARTITION || node.type() == StageType.SORT)) {
+      problems.add(
+          node.path() + ".processor",
+          "is set for a stage of type " + node.type().id(),
+          "remove it, or use type custom");
+    }
     var name = processor == null ? null : processor.className;
     if (name != null && name.matches(".+\\.(java|class|kt|scala)")) {
       problems.add(

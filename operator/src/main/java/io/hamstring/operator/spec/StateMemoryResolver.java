@@ -7,7 +7,20 @@ import io.hamstring.contract.settings.StateMemory;
 /** Reads a stage's {@code stateMemoryPercent} and validates it against the pod's memory limit. */
 final class StateMemoryResolver {
 
+  /** The share of the container's memory limit that the worker image gives to the heap. */
+  private static final double HEAP_SHARE = 0.66;
+
   private StateMemoryResolver() {}
+
+  /** The state memory of one worker. Without a memory limit, the default limit is assumed. */
+  static long bytesOf(PipelineStage stage) {
+    long limit =
+        stage
+            .template()
+            .memoryLimit()
+            .orElse(ByteSizeFormat.parse(WorkerPodOverrides.DEFAULT_MEMORY));
+    return (long) (limit * HEAP_SHARE * stage.settings().stage().stateMemory().percent() / 100);
+  }
 
   static StateMemory resolve(StageSpec stage) {
     return stage.stateMemoryPercent == null

@@ -21,12 +21,22 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
   private static final Duration TABLE_COMPACTION_LAG = Duration.ofHours(1);
 
   /**
+   * The limits for topics that carry event time. A backlog can be of any age; Kafka 3 would replace
+   * {@code Long.MAX_VALUE} with the brokers' {@code message.timestamp.difference.max.ms}. The limit
+   * for the future is that of a sort, because one later record keeps Kafka from deleting the log.
+   */
+  private static final Map<String, String> TIMESTAMP_LIMITS =
+      Map.of(
+          "message.timestamp.before.max.ms", Long.toString(Long.MAX_VALUE - 1),
+          "message.timestamp.after.max.ms", Long.toString(Duration.ofHours(1).toMillis()));
+
+  /**
    * The topics that the operator can create, sorted by name. A lookup table's topic is included
    * only if a stage writes to it. Otherwise, a misspelled name would create an empty table.
    *
    * @param auditTopic null if the pipeline has none
    */
-  List<RequiredTopic> resolve(String auditTopic) {
+  List<RequiredTopic> resolve(String auditTopic, List<PipelineStage> stages) {
     var own = new HashSet<String>();
     var read = new HashSet<String>();
     var tables = new HashSet<String>();
@@ -52,31 +62,53 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
       names.add(auditTopic);
     }
     var pipelineInputs = List.copyOf(new TreeSet<>(read));
+    var chains = new SortedChains(stages);
+    var sortInputs = chains.sorts().stream().flatMap(sort -> sort.inputTopics().stream()).toList();
+    var stamped =
+        stages.stream()
+            .filter(stage -> stage.inputTopics().stream().anyMatch(stage::setsTimestampOf))
+            .flatMap(stage -> stage.outputTopics().stream())
+            .toList();
+    var withFieldTimestamps = new TopicFlow(stages).downstreamOf(stamped);
+    var timed = new HashSet<>(chains.timedTopics());
+    timed.addAll(withFieldTimestamps);
     return names.stream()
         .map(
             name ->
                 tables.contains(name)
-                    ? ofLookupTable(name, read.contains(name), pipelineInputs)
+                    ? ofLookupTable(
+                        name, settings(timed.contains(name)), read.contains(name), pipelineInputs)
                     : new RequiredTopic(
                         name,
                         partitions(name),
                         spec.replicationFactor.shortValue(),
-                        config,
-                        growth(own.contains(name)),
+                        settings(timed.contains(name)),
+                        growth(own.contains(name), sortInputs.contains(name)),
                         read.contains(name) || outputs.contains(name)
                             ? upstreamOf(name, inputsByOutput)
                             : List.of(),
                         pipelineInputs,
-                        deadLetters.contains(name)))
+                        deadLetters.contains(name),
+                        withFieldTimestamps.contains(name)))
         .toList();
+  }
+
+  private Map<String, String> settings(boolean carriesEventTime) {
+    var settings = new HashMap<>(config);
+    if (carriesEventTime) {
+      settings.put("message.timestamp.type", "CreateTime");
+      TIMESTAMP_LIMITS.forEach(settings::putIfAbsent);
+    }
+    return settings;
   }
 
   /**
    * A table's topic is compacted, with a delay that lets a slow worker read each update. If it is
    * also an input, it retains all records instead, so that neither of its readers misses one.
    */
-  private RequiredTopic ofLookupTable(String name, boolean isInput, List<String> pipelineInputs) {
-    var settings = new HashMap<>(config);
+  private RequiredTopic ofLookupTable(
+      String name, Map<String, String> common, boolean isInput, List<String> pipelineInputs) {
+    var settings = new HashMap<>(common);
     if (isInput) {
       settings.putAll(
           Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"));
@@ -100,14 +132,18 @@ record TopicResolver(StageGraph graph, TopicsSpec spec, Map<String, String> conf
         Growth.FORBIDDEN_FOR_LOOKUP_TABLE,
         List.of(),
         pipelineInputs,
-        /* holdsDeadLetters= */ false);
+        /* holdsDeadLetters= */ false,
+        /* hasFieldTimestamps= */ false);
   }
 
-  private Growth growth(boolean isBetweenStages) {
+  private Growth growth(boolean isBetweenStages, boolean isInputOfSort) {
     if (Boolean.TRUE.equals(spec.growExisting)) {
       return Growth.ALLOWED;
     }
-    return isBetweenStages ? Growth.UNLESS_READ_WITH_STATE : Growth.FORBIDDEN;
+    if (!isBetweenStages) {
+      return Growth.FORBIDDEN;
+    }
+    return isInputOfSort ? Growth.FORBIDDEN_FOR_STATE : Growth.UNLESS_READ_WITH_STATE;
   }
 
   /**

@@ -155,6 +155,18 @@ public final class PipelineMetrics implements MultiCollector {
         gauge(
             "hamstring_pipeline_status_write_failing",
             "1 if the last write of the status failed, else 0");
+    var timeDelays =
+        gauge(
+            "hamstring_stage_event_time_delay_seconds",
+            "how far the event time of a stage in a sorted chain is behind the wall clock");
+    var lateRecords =
+        gauge(
+            "hamstring_stage_late_records",
+            "late records that a sort stage has rejected or forwarded in the last ten minutes");
+    var pendingTimers =
+        gauge("hamstring_stage_pending_timers", "timers that are set and have not fired");
+    var overdueTimers =
+        gauge("hamstring_stage_overdue_timers", "pending timers that are due in event time");
     var tables = new LookupTableMetrics();
     var failing = failingStatusWrites.get();
     for (var entry : all.entrySet()) {
@@ -175,6 +187,22 @@ public final class PipelineMetrics implements MultiCollector {
         var labels = pipeline.add("stage", stage.stage());
         add(workers, labels.add("state", "wanted"), stage.wanted());
         add(workers, labels.add("state", "ready"), stage.ready());
+        entry
+            .getValue()
+            .chains()
+            .memberOf(stage.stage())
+            .ifPresent(
+                member -> {
+                  member.delay().ifPresent(time -> add(timeDelays, labels, time.toMillis() / 1e3));
+                  member.lateRecords().ifPresent(late -> add(lateRecords, labels, late));
+                  member
+                      .timers()
+                      .ifPresent(
+                          timers -> {
+                            add(pendingTimers, labels, timers.pending());
+                            add(overdueTimers, labels, timers.overdue());
+                          });
+                });
         telemetryStore
             .of(key.stage(stage.stage()))
             .ifPresent(
@@ -202,6 +230,10 @@ public final class PipelineMetrics implements MultiCollector {
         membershipLosses(all),
         stateUsage.build(),
         stateWarnings.build(),
+        timeDelays.build(),
+        lateRecords.build(),
+        pendingTimers.build(),
+        overdueTimers.build(),
         tables.rows.build(),
         tables.bytes.build(),
         tables.keylessRecords.build(),

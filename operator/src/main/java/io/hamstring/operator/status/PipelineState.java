@@ -32,7 +32,8 @@ public record PipelineState(
     ScalingPlan scalingPlan,
     PipelineConditions conditions,
     WrittenStatus written,
-    RecentRollouts rollouts) {
+    RecentRollouts rollouts,
+    ChainHistory chains) {
 
   /**
    * @param resource the reconciled resource, without spec and status
@@ -117,6 +118,7 @@ public record PipelineState(
   }
 
   public PipelineState with(WrittenStatus newer) {
-    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, newer, rollouts);
+    return new PipelineState(
+        outcome, workers, plans, scalingPlan, conditions, newer, rollouts, chains);
   }
 }

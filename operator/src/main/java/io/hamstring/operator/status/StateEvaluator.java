@@ -14,6 +14,7 @@ import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.stage.StagePlan;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.PipelineState.WrittenStatus;
+import io.hamstring.operator.symptom.ChainEvidence;
 import io.hamstring.operator.symptom.ExternalStopRule;
 import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.RolloutEvidence;
@@ -29,10 +30,12 @@ import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.TimeReports;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -83,6 +86,7 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
         written,
         (before == null ? RecentRollouts.NONE : before.rollouts())
             .afterReconcile(outcome.generation(), plans, now),
+        before == null ? ChainHistory.NONE : before.chains(),
         now);
   }
 
@@ -133,6 +137,7 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
         before.conditions(),
         before.written(),
         before.rollouts(),
+        before.chains(),
         now);
   }
 
@@ -171,11 +176,13 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
       PipelineConditions before,
       WrittenStatus written,
       RecentRollouts earlier,
+      ChainHistory earlierChains,
       Instant now) {
     var pipeline = outcome.runningPipeline();
     var workers = withPlans(pipeline, counted, plans);
     var phases = plans.values().stream().map(StagePlan::phase).toList();
     var rollouts = pipeline == null ? earlier : rollouts(pipeline, earlier, plans, before, now);
+    var chains = pipeline == null ? earlierChains : chains(pipeline, workers, earlierChains);
     var conditions =
         before.afterObservation(
             new PipelineObservation(
@@ -186,13 +193,23 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
                 outcome.applyProblems(now),
                 outcome.reconcileBlocker(),
                 workers,
-                symptoms(pipeline, workers, plans, before, rollouts, now),
+                symptoms(pipeline, workers, plans, before, rollouts, chains, now),
                 !outcome.applyResult().isSuccess(),
                 outcome.secretGracePeriod().isActive(),
                 suspendedStages(pipeline)),
             telemetryConfig.timeScale(),
             now);
-    return new PipelineState(outcome, workers, plans, scalingPlan, conditions, written, rollouts);
+    return new PipelineState(
+        outcome, workers, plans, scalingPlan, conditions, written, rollouts, chains);
+  }
+
+  private ChainHistory chains(
+      Pipeline pipeline, List<StageWorkerStatus> workers, ChainHistory earlier) {
+    var recent = telemetryConfig.thresholds(pipeline).recordWindow();
+    return ErrorBoundary.attempt(
+            PipelineKey.of(pipeline),
+            () -> earlier.afterObservation(pipeline, workers, telemetryStore, recent))
+        .orElse(earlier);
   }
 
   private RecentRollouts rollouts(
@@ -272,7 +289,12 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
     var lag =
         telemetryStore
             .of(PipelineKey.of(pipeline).stage(workers.stage()))
-            .map(window -> window.latest().lag().total())
+            .map(ObservationWindow::latest)
+            .map(
+                poll ->
+                    poll.lag()
+                        .total()
+                        .map(records -> records + TimeReports.in(poll).bufferedRecords()))
             .filter(MaybeUnknownLong::isKnown);
     return workers.withDraining(lag.map(MaybeUnknownLong::toString).orElse("unknown number of"));
   }
@@ -283,6 +305,7 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
       Map<String, StagePlan> plans,
       PipelineConditions before,
       RecentRollouts rollouts,
+      ChainHistory chains,
       Instant now) {
     var symptoms = new TreeMap<String, Map<SymptomType, ObservedCondition>>();
     for (int i = 0; i < workers.size(); i++) {
@@ -296,6 +319,7 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
               isStoppedExternally(workers.get(i), plans),
               before.activeIn(stage.name()),
               rollouts.evidenceOf(stage.name(), workers.get(i).rollout()),
+              chains.memberOf(stage.name()),
               now));
     }
     return symptoms;
@@ -327,6 +351,7 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
       boolean isStoppedExternally,
       Map<SymptomType, ObservedCondition> active,
       RolloutEvidence rollout,
+      Optional<ChainHistory.Member> member,
       Instant now) {
     var key = PipelineKey.of(pipeline);
     var monitored =
@@ -336,9 +361,14 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
             stage.objectName(),
             stage.settings().stage().onPoison().deadLetterTopic(),
             stage.settings().stage().processorKind(),
-            StagePace.of(stage.settings(), stage.maxWait()));
+            StagePace.of(stage.settings(), stage.maxWait()),
+            member.map(ChainHistory.Member::evidence).orElse(ChainEvidence.NONE));
     var thresholds = telemetryConfig.thresholds(pipeline);
-    var history = telemetryStore.of(key.stage(stage.name()));
+    // A poll can arrive at any moment, and the chain's evidence must describe the same one.
+    var history =
+        member
+            .map(ChainHistory.Member::window)
+            .orElseGet(() -> telemetryStore.of(key.stage(stage.name())));
     var evaluated =
         history.flatMap(
             window ->
@@ -347,6 +377,11 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
                     () -> evaluate(workers, rollout, monitored, window, thresholds, now, active)));
     if (workers.isStopped()) {
       var symptoms = evaluated.orElseGet(SymptomEvaluator::notObservedWithoutWorkers);
+      if (member.filter(one -> !one.evidence().waitingSorts().isEmpty()).isPresent()) {
+        symptoms.putIfAbsent(
+            SymptomType.EVENT_TIME_STALLED,
+            SymptomType.EVENT_TIME_STALLED.healthy().keepingEarlier());
+      }
       if (isStoppedExternally || workers.phase() == StagePhase.STOPPED_FOR_REPLAY) {
         history
             .flatMap(

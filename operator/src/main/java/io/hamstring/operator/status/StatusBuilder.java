@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 
 public record StatusBuilder(TelemetryStore telemetryStore) {
 
-  private static final Duration MAX_LAG_AGE = Duration.ofHours(99_999);
+  static final Duration MAX_LAG_AGE = Duration.ofHours(99_999);
 
   HamstringPipelineStatus build(PipelineState state, Instant now) {
     var status = new HamstringPipelineStatus();
@@ -156,6 +156,12 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
           .ifPresentOrElse(
               window -> addObservations(status, stage, window, now),
               () -> keepObservations(status, stored));
+      status.eventTime =
+          state
+              .chains()
+              .memberOf(stage.name())
+              .map(member -> EventTimeStatuses.of(member, storedStage(stored, stage.name())))
+              .orElse(null);
       addStandbyWarning(status, stage, state.workers().get(i));
       status.problems = problemsOf(active.get(stage.name()), state.observedGeneration());
       stages.add(status);
@@ -325,9 +331,7 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
 
   /** After a restart of the operator, the stored values stay until the first poll. */
   private static void keepObservations(StageStatus status, HamstringPipelineStatus stored) {
-    Optional.ofNullable(stored.stages).orElse(List.of()).stream()
-        .filter(stage -> status.name.equals(stage.name))
-        .findFirst()
+    storedStage(stored, status.name)
         .ifPresent(
             before -> {
               status.partitions = before.partitions;
@@ -337,6 +341,12 @@ public record StatusBuilder(TelemetryStore telemetryStore) {
               status.lookupTables = before.lookupTables;
               status.lastRecovery = before.lastRecovery;
             });
+  }
+
+  private static Optional<StageStatus> storedStage(HamstringPipelineStatus stored, String name) {
+    return Optional.ofNullable(stored.stages).orElse(List.of()).stream()
+        .filter(stage -> name.equals(stage.name))
+        .findFirst();
   }
 
   private static ScalingStatus scaling(ScalingDecision decision) {

@@ -194,7 +194,15 @@ public final class StatusUpdater implements AutoCloseable {
     }
     for (var stage : status.path("stages")) {
       ((ObjectNode) stage)
-          .remove(List.of("partitions", "lag", "lagAge", "state", "lookupTables", "lastRecovery"));
+          .remove(
+              List.of(
+                  "partitions",
+                  "lag",
+                  "lagAge",
+                  "state",
+                  "lookupTables",
+                  "eventTime",
+                  "lastRecovery"));
       stage.path("problems").forEach(problem -> ((ObjectNode) problem).retain("type", "reason"));
       if (stage.path("scaling") instanceof ObjectNode scaling) {
         scaling.retain("replicas");

@@ -1,5 +1,6 @@
 package io.hamstring.operator.statuspage;
 
+import io.hamstring.operator.telemetry.TimerCounts;
 import java.time.Instant;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import java.util.List;
  *
  * @param lag null if it is unknown
  * @param problems the worst first
+ * @param progress null unless a rollout, a replay or a drain is running
  * @param stages empty in the list of all pipelines
  */
 public record PipelineView(
@@ -19,6 +21,7 @@ public record PipelineView(
     int readyWorkers,
     int wantedWorkers,
     List<Problem> problems,
+    Progress progress,
     List<Stage> stages,
     List<Takeover> takeovers) {
 
@@ -33,6 +36,9 @@ public record PipelineView(
     HEALTHY,
     SUSPENDED
   }
+
+  /** The reason and the message of the {@code Progressing} condition. */
+  public record Progress(String reason, String message) {}
 
   /**
    * @param stage null if the whole pipeline has it
@@ -54,6 +60,7 @@ public record PipelineView(
    * @param deadLetterTopic null if the stage has none
    * @param missingTopics input and output topics that are missing or not usable
    * @param history from the oldest sample to the latest poll
+   * @param eventTime null outside a sorted chain
    */
   public record Stage(
       String name,
@@ -68,7 +75,15 @@ public record PipelineView(
       List<Sample> history,
       List<Worker> workers,
       List<Partition> partitions,
-      List<Recovery> recoveries) {}
+      List<Recovery> recoveries,
+      EventTime eventTime) {}
+
+  /**
+   * @param delayMillis how far the stage's time is behind; null if it is unknown
+   * @param lateRecords the recent late records of a sort; null if they are unknown
+   * @param timers null if the stage has no timers, or they are unknown
+   */
+  public record EventTime(Long delayMillis, Long lateRecords, TimerCounts timers) {}
 
   /**
    * @param lag null if it is unknown

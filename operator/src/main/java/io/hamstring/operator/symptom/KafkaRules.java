@@ -271,6 +271,12 @@ final class KafkaRules {
               + " spec.kafka.topics.partitions",
           rejected.get());
     }
+    for (var problem : latest.topicProblems().values()) {
+      if (problem.kind() == TopicProblem.Kind.UNFIT_FOR_SORTING) {
+        return evidence.alert(
+            ProblemReason.TOPIC_UNFIT_FOR_SORTING, 1, "stage %s: %s", problem.detail());
+      }
+    }
     var condition =
         evidence.untilNextCommit(
             evidence.healthyIfReachableAndAllReported(SymptomType.MISCONFIGURED),
@@ -282,6 +288,7 @@ final class KafkaRules {
           ProblemReason.NOT_A_KAFKA_LISTENER,
           ProblemReason.BROKERS_INCOMPATIBLE,
           ProblemReason.TOPIC_REJECTED,
+          ProblemReason.TOPIC_UNFIT_FOR_SORTING,
           ProblemReason.PARTITIONS_REJECTED);
     }
     return latest.cluster().isReachable()

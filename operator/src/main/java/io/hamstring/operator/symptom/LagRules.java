@@ -38,6 +38,7 @@ final class LagRules {
   private final Duration window;
   private final Duration recently;
   private final double recordsPerOffset;
+  private final List<Partition> unpaced;
 
   private record Remedy(ProblemReason reason, String finding, String action) {}
 
@@ -49,6 +50,25 @@ final class LagRules {
     window = evidence.thresholds().alerts().lagGrowthWindow();
     recently = window.dividedBy(RECENT_PART);
     recordsPerOffset = evidence.window().recordsPerOffset(window);
+    unpaced = withoutPaced();
+  }
+
+  /**
+   * The partitions whose lag is not explained by pacing. In an overloaded stage, the partitions
+   * take turns at being paced, so the slowest one counts unless the stage is catching up.
+   */
+  private List<Partition> withoutPaced() {
+    var history = evidence.stage().chain().history();
+    if (history.partitions().isEmpty()) {
+      return backlog.partitions();
+    }
+    var start = evidence.now().minus(window);
+    boolean catchesUp =
+        Stream.of(window, recently).anyMatch(time -> backlog.flow(time).hasLagShrunk());
+    var slowest = catchesUp ? List.of() : evidence.publishedTime().slowest();
+    return backlog.partitions().stream()
+        .filter(one -> !history.wasPacedAfter(one, start) || slowest.contains(one))
+        .toList();
   }
 
   static ObservedCondition fallingBehind(StageEvidence evidence) {
@@ -71,8 +91,7 @@ final class LagRules {
   }
 
   private ObservedCondition judgeMaxWait(Duration maxWait, ObservedCondition active) {
-    var late =
-        backlog.partitions().stream().filter(partition -> hasWaited(partition, maxWait)).toList();
+    var late = unpaced.stream().filter(partition -> hasWaited(partition, maxWait)).toList();
     if (late.isEmpty()) {
       // Keep an active condition until the stage is known to have caught up. After an operator
       // restart, the history understates how long records have waited.
@@ -116,7 +135,7 @@ final class LagRules {
     boolean waitsOnPurpose = pace.oldestFirst() && backlog.flow(window).hasLagShrunk();
     var held = evidence.trial().heldPartitions();
     var behind =
-        backlog.partitions().stream()
+        unpaced.stream()
             .filter(
                 partition -> !waitsOnPurpose && !held.contains(partition) && isBehind(partition))
             .toList();
@@ -125,8 +144,7 @@ final class LagRules {
       return alert(overloaded, false);
     }
     var half = window.dividedBy(2);
-    var waiting =
-        backlog.partitions().stream().filter(partition -> hasWaited(partition, half)).toList();
+    var waiting = unpaced.stream().filter(partition -> hasWaited(partition, half)).toList();
     var draining = waiting.stream().filter(partition -> !isStalled(partition)).toList();
     boolean drains = backlog.flow(recently).hasLagShrunk();
     if (active != null && isOverload(active) && !draining.isEmpty()) {

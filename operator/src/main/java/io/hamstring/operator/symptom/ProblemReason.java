@@ -8,6 +8,7 @@ import static io.hamstring.operator.symptom.EndEvidence.MEMBERS_KNOWN;
 import static io.hamstring.operator.symptom.EndEvidence.RULE;
 import static io.hamstring.operator.symptom.EndEvidence.TRANSACTIONS_KNOWN;
 import static io.hamstring.operator.symptom.EndEvidence.WRITES_SUCCEED;
+import static io.hamstring.operator.symptom.ProblemEffect.HELD_TIME;
 import static io.hamstring.operator.symptom.ProblemEffect.LAG;
 import static io.hamstring.operator.symptom.ProblemEffect.NOTHING;
 import static io.hamstring.operator.symptom.ProblemEffect.REFUSED_WRITES;
@@ -20,11 +21,13 @@ import static io.hamstring.operator.symptom.SymptomType.ABORTS_WHILE_LAG_GROWS;
 import static io.hamstring.operator.symptom.SymptomType.BLOCKED_BY_TRANSACTION;
 import static io.hamstring.operator.symptom.SymptomType.DATA_LOSS;
 import static io.hamstring.operator.symptom.SymptomType.DEAD_LETTER_UNAVAILABLE;
+import static io.hamstring.operator.symptom.SymptomType.EVENT_TIME_STALLED;
 import static io.hamstring.operator.symptom.SymptomType.FALLING_BEHIND;
 import static io.hamstring.operator.symptom.SymptomType.GHOST_MEMBER;
 import static io.hamstring.operator.symptom.SymptomType.IDENTITY_CONFLICT;
 import static io.hamstring.operator.symptom.SymptomType.INPUT_WITHOUT_OUTPUT;
 import static io.hamstring.operator.symptom.SymptomType.KAFKA_UNREACHABLE;
+import static io.hamstring.operator.symptom.SymptomType.LATE_RECORDS;
 import static io.hamstring.operator.symptom.SymptomType.MAX_POLL_EXCEEDED;
 import static io.hamstring.operator.symptom.SymptomType.MISCONFIGURED;
 import static io.hamstring.operator.symptom.SymptomType.NOT_AUTHORIZED;
@@ -74,6 +77,7 @@ public enum ProblemReason {
   CLIENT_SETTINGS_REJECTED("ClientSettingsRejected", MISCONFIGURED, NOTHING, RULE),
   BROKERS_INCOMPATIBLE("BrokersIncompatible", MISCONFIGURED, NOTHING, RULE),
   TOPIC_REJECTED("TopicRejected", MISCONFIGURED, NOTHING, RULE),
+  TOPIC_UNFIT_FOR_SORTING("TopicUnfitForSorting", MISCONFIGURED, NOTHING, RULE),
   PARTITIONS_REJECTED("PartitionsRejected", MISCONFIGURED, NOTHING, RULE),
 
   TOPIC_DOES_NOT_EXIST("TopicDoesNotExist", TOPIC_MISSING, STOPPED_WORKERS, RULE),
@@ -105,6 +109,7 @@ public enum ProblemReason {
   NO_RECORD_SUCCEEDS("NoRecordSucceeds", PROCESSOR_UNAVAILABLE, STOPPED_WORKERS, AT_WORK),
   STAGE_CANNOT_RUN("StageCannotRun", PROCESSOR_UNAVAILABLE, STOPPED_WORKERS, AT_WORK),
   RECORDS_UNREADABLE("RecordsUnreadable", PROCESSOR_UNAVAILABLE, STOPPED_WORKERS, AT_WORK),
+  DUE_RECORD_FAILS("DueRecordFails", PROCESSOR_UNAVAILABLE, STOPPED_WORKERS, AT_WORK),
   DATABASE_UNREACHABLE("DatabaseUnreachable", PROCESSOR_UNAVAILABLE, STOPPED_WORKERS, AT_WORK),
   DATABASE_NOT_AUTHORIZED("DatabaseNotAuthorized", PROCESSOR_UNAVAILABLE, STOPPED_WORKERS, AT_WORK),
   DATABASE_READ_ONLY("DatabaseReadOnly", PROCESSOR_UNAVAILABLE, STOPPED_WORKERS, AT_WORK),
@@ -121,6 +126,7 @@ public enum ProblemReason {
   STATE_PARTITIONS_ADDED(
       "StatePartitionsAdded", STATE_DEGRADED, WAITING_RECORDS, AT_WORK, Trait.BEGINS_AT_ONCE),
   UNPROVEN_STATE("UnprovenState", STATE_DEGRADED, WAITING_RECORDS, AT_WORK, Trait.BEGINS_AT_ONCE),
+  TIME_WENT_BACK("TimeWentBack", STATE_DEGRADED, WAITING_RECORDS, AT_WORK, Trait.BEGINS_AT_ONCE),
   STATE_MEMORY_FULL("StateMemoryFull", STATE_DEGRADED, WAITING_RECORDS, AT_WORK),
   SLOW_RESTORE("SlowRestore", STATE_DEGRADED, WAITING_RECORDS, AT_WORK),
   LOOKUP_TABLE_EMPTY("LookupTableEmpty", STATE_DEGRADED, STOPPED_WORKERS, RULE),
@@ -153,7 +159,7 @@ public enum ProblemReason {
   FOREIGN_MEMBER("ForeignMember", GHOST_MEMBER, STALLS, MEMBERS_KNOWN),
   MEMBER_LISTED_TWICE("MemberListedTwice", GHOST_MEMBER, STALLS, RULE),
 
-  TRANSACTION_OPEN("TransactionOpen", BLOCKED_BY_TRANSACTION, NOTHING, TRANSACTIONS_KNOWN),
+  TRANSACTION_OPEN("TransactionOpen", BLOCKED_BY_TRANSACTION, HELD_TIME, TRANSACTIONS_KNOWN),
   TRANSACTION_MARKER_MISSING(
       "TransactionMarkerMissing", BLOCKED_BY_TRANSACTION, WAITING_RECORDS, TRANSACTIONS_KNOWN),
   OFFSETS_NOT_STABLE("OffsetsNotStable", BLOCKED_BY_TRANSACTION, WAITING_RECORDS, AT_WORK),
@@ -162,6 +168,11 @@ public enum ProblemReason {
   DEAD_LETTER_TOPIC_UNAVAILABLE(
       "DeadLetterTopicUnavailable", DEAD_LETTER_UNAVAILABLE, WAITING_RECORDS, AT_WORK),
 
+  TIME_HELD_BY_PARTITION("TimeHeldByPartition", EVENT_TIME_STALLED, NOTHING, RULE),
+  TIME_HELD_BY_NEW_PARTITION("TimeHeldByNewPartition", EVENT_TIME_STALLED, NOTHING, RULE),
+  TIME_HELD_BY_STOPPED_STAGE("TimeHeldByStoppedStage", EVENT_TIME_STALLED, NOTHING, RULE),
+  TIME_NOT_PUBLISHED("TimeNotPublished", EVENT_TIME_STALLED, NOTHING, RULE),
+
   OFFSETS_EXPIRE_SOON("OffsetsExpireSoon", RETENTION_RISK, NOTHING, RULE),
   INPUT_EXPIRES_SOON("InputExpiresSoon", RETENTION_RISK, NOTHING, LAG_KNOWN),
   OUTPUT_EXPIRES_SOON("OutputExpiresSoon", RETENTION_RISK, NOTHING, RULE),
@@ -169,12 +180,15 @@ public enum ProblemReason {
   PARTITION_BLOCKED("PartitionBlocked", POISON_RECORDS, WAITING_RECORDS, AT_WORK, Trait.OWN_ALERT),
   RECORDS_SKIPPED("RecordsSkipped", POISON_RECORDS, NOTHING, RULE),
 
+  LATE_RECORDS_REJECTED("LateRecordsRejected", LATE_RECORDS, NOTHING, RULE),
+  LATE_RECORDS_FORWARDED("LateRecordsForwarded", LATE_RECORDS, NOTHING, RULE),
+
   TOO_FEW_WORKERS("TooFewWorkers", FALLING_BEHIND, NOTHING, RULE),
   SLOW_PROCESSING("SlowProcessing", FALLING_BEHIND, NOTHING, RULE),
   HOT_PARTITION("HotPartition", FALLING_BEHIND, NOTHING, RULE),
   RATE_LIMITED("RateLimited", FALLING_BEHIND, NOTHING, RULE),
   NOTHING_PROCESSED("NothingProcessed", FALLING_BEHIND, NOTHING, RULE),
-  SCALED_TO_ZERO_EXTERNALLY("ScaledToZeroExternally", FALLING_BEHIND, NOTHING, RULE),
+  SCALED_TO_ZERO_EXTERNALLY("ScaledToZeroExternally", FALLING_BEHIND, HELD_TIME, RULE),
   MAX_WAIT_EXCEEDED("MaxWaitExceeded", FALLING_BEHIND, NOTHING, RULE),
 
   INVALID_RECORDS("InvalidRecords", RECORDS_REJECTED, NOTHING, RULE),
@@ -241,6 +255,7 @@ public enum ProblemReason {
               UNDECIDED,
               POSSIBLE_OUTAGE,
               WORKER_CRASHES,
+              TIMER_FAILED,
               DEAD_LETTER_REFUSED,
               CORRUPT_BATCH,
               OVERSIZED_BATCH ->
@@ -249,8 +264,10 @@ public enum ProblemReason {
           case UNSTABLE_OFFSET -> OFFSETS_NOT_STABLE;
           case LEADER, UNKNOWN_WAIT -> PARTITION_NOT_PROCESSED;
           case UNREADABLE_RECORDS -> RECORDS_UNREADABLE;
-          case STAGE_FAULT -> STAGE_CANNOT_RUN;
+          case STAGE_FAULT, TIMERS_UNSUPPORTED -> STAGE_CANNOT_RUN;
+          case DUE_WORK_FAILED -> DUE_RECORD_FAILS;
           case UNPROVEN_STATE -> UNPROVEN_STATE;
+          case TIME_WENT_BACK -> TIME_WENT_BACK;
           case STATE_CHANGELOG -> WAITING_FOR_CHANGELOG;
           case STATE_RESTORE -> SLOW_RESTORE;
           case STATE_MEMORY -> STATE_MEMORY_FULL;

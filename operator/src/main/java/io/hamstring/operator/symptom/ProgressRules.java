@@ -6,6 +6,7 @@ import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageTransactions.BlockedPartition;
 import io.hamstring.operator.telemetry.StageTransactions.OpenTransaction;
+import io.hamstring.operator.telemetry.TimeReports;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,10 +41,11 @@ final class ProgressRules {
         evidence
             .window()
             .noCommitSince()
-            .filter(since -> lag.total().value() > 0)
+            .filter(since -> lag.total().value() > 0 || !evidence.window().stalledSince().isEmpty())
             .map(since -> Duration.between(since, evidence.now()))
             .orElse(Duration.ZERO);
-    if (silence.compareTo(maxSilence(evidence)) >= 0 && !evidence.trial().explainsLag()) {
+    if (silence.compareTo(maxSilence(evidence, evidence.isProcessing())) >= 0
+        && !evidence.trial().explainsLag()) {
       return silenceAlert(evidence, silence).stoppingStage(true);
     }
     var healthy = neverWritten(evidence).orElseGet(SymptomType.INPUT_WITHOUT_OUTPUT::healthy);
@@ -59,13 +61,22 @@ final class ProgressRules {
   private static ObservedCondition silenceAlert(StageEvidence evidence, Duration silence) {
     var latest = evidence.latest();
     var lag = latest.lag().total();
+    var stalled = evidence.window().stalledSince();
     var worst =
         latest.partitions().keySet().stream()
-            .max(Comparator.comparing(one -> latest.lagOf(one).toOptional().orElse(-1)))
+            .max(
+                Comparator.<Partition, Boolean>comparing(stalled::containsKey)
+                    .thenComparing(one -> latest.lagOf(one).toOptional().orElse(-1)))
             .orElseThrow();
     var effect =
-        "has committed nothing for %s while %s records are waiting, %s of them in %s"
-            .formatted(StageEvidence.text(silence), lag, latest.lagOf(worst), worst);
+        lag.value() == 0
+            ? "has committed nothing for %s while %s of %s are due"
+                .formatted(
+                    StageEvidence.text(silence),
+                    TimeReports.in(latest).hasTimers() ? "timers" : "buffered records",
+                    worst)
+            : "has committed nothing for %s while %s records are waiting, %s of them in %s"
+                .formatted(StageEvidence.text(silence), lag, latest.lagOf(worst), worst);
     return SilenceCauses.outage(evidence)
         .map(
             outage ->
@@ -111,7 +122,7 @@ final class ProgressRules {
                     .formatted(StageEvidence.listed(empty), evidence.stage().name())));
   }
 
-  private static Duration maxSilence(StageEvidence evidence) {
+  static Duration maxSilence(StageEvidence evidence, boolean isProcessing) {
     var thresholds = evidence.thresholds();
     var allowed = thresholds.alerts().outputSilence();
     if (SilenceCauses.dyingWorker(evidence).isPresent()) {
@@ -120,7 +131,7 @@ final class ProgressRules {
     if (!evidence.hasStartedWorker() || allHaveJustStarted(evidence)) {
       allowed = Collections.max(List.of(allowed, MAX_START_TIME));
     }
-    return evidence.isProcessing() && SilenceCauses.failureWithoutCommit(evidence).isEmpty()
+    return isProcessing && SilenceCauses.failureWithoutCommit(evidence).isEmpty()
         ? Collections.max(List.of(allowed, thresholds.maxPollInterval()))
         : allowed;
   }
@@ -195,6 +206,7 @@ final class ProgressRules {
   private static ObservedCondition stalledAlert(
       StageEvidence evidence, Map.Entry<Partition, Instant> oldest, int all) {
     var partition = oldest.getKey();
+    var lag = evidence.latest().lagOf(partition);
     return evidence.alert(
         ProblemReason.PARTITION_NOT_PROCESSED,
         all,
@@ -202,7 +214,7 @@ final class ProgressRules {
             + " there%s, although other partitions have had commits. %s",
         partition,
         evidence.timeSince(oldest.getValue()),
-        evidence.latest().lagOf(partition),
+        lag.equals(MaybeUnknownLong.of(0)) ? "due" : lag,
         all > 1 ? ", nor in " + (all - 1) + " more" : "",
         causeOfStall(evidence, partition));
   }

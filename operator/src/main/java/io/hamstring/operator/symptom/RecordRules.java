@@ -1,5 +1,6 @@
 package io.hamstring.operator.symptom;
 
+import io.hamstring.contract.report.BlockedTimer;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport;
@@ -7,6 +8,7 @@ import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.operator.symptom.RolloutEvidence.Edit;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.TimeReports;
 import io.hamstring.operator.telemetry.WorkerObservation;
 import java.util.Collections;
 import java.util.Comparator;
@@ -103,6 +105,9 @@ final class RecordRules {
    * code does not show whether the record is bad or a limit was reached.
    */
   private static Message remedy(StageEvidence evidence, ReportedProblem blocked) {
+    if (blocked.is(ProblemCode.TIMER_FAILED)) {
+      return Message.of("; fix the stage's timer code or the service that it calls");
+    }
     if (!blocked.is(
         ProblemCode.BAD_RECORD, ProblemCode.EXPLICIT_REJECTION, ProblemCode.UNDECIDED)) {
       return Message.plain("");
@@ -163,6 +168,24 @@ final class RecordRules {
     var problem = Collections.min(blocked, Comparator.comparing(ReportedProblem::since));
     var oldest = problem.partition();
     var offersSkip = !evidence.trial().isRunning();
+    var others = blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "";
+    if (problem.is(ProblemCode.TIMER_FAILED)) {
+      var timer = TimeReports.blockedTimerOf(problem).map(BlockedTimer::id).filter(_ -> offersSkip);
+      return evidence.alert(
+          ProblemReason.PARTITION_BLOCKED,
+          blocked.size(),
+          "stage %s stopped in %s at a failing timer%s: %s%s%s",
+          Partition.of(oldest),
+          others,
+          problem.text(),
+          remedy.apply(problem),
+          timer
+              .map(
+                  id ->
+                      ". As a last resort, spec.replays can skip it, but it then has no result: "
+                          + skipCommand(evidence, oldest, "skipTimer", "--timer " + id))
+              .orElse(""));
+    }
     return evidence.alert(
         ProblemReason.PARTITION_BLOCKED,
         Objects.hash(blocked.size(), oldest.waiting().offset()),
@@ -170,11 +193,13 @@ final class RecordRules {
             + " process: %s%s%s%s",
         Partition.of(oldest),
         oldest.waiting().offset(),
-        blocked.size() > 1 ? ", and in " + (blocked.size() - 1) + " more partitions" : "",
+        others,
         problem.text(),
         remedy.apply(problem),
         offersSkip ? skipWarning(oldest) : "",
-        offersSkip ? skipCommand(evidence, oldest) : "");
+        offersSkip
+            ? skipCommand(evidence, oldest, "skip", "--offset " + oldest.waiting().offset())
+            : "");
   }
 
   private static String skipWarning(PartitionReport blocked) {
@@ -185,15 +210,17 @@ final class RecordRules {
                 : "the whole batch, but its records then have");
   }
 
-  private static String skipCommand(StageEvidence evidence, PartitionReport blocked) {
-    return "hamstring replay -n %s %s %s --action skip --topic %s --partition %s --offset %s"
+  private static String skipCommand(
+      StageEvidence evidence, PartitionReport blocked, String action, String target) {
+    return "hamstring replay -n %s %s %s --action %s --topic %s --partition %s %s"
         .formatted(
             evidence.stage().namespace(),
             evidence.pipelineName(),
             evidence.stage().name(),
+            action,
             blocked.topic(),
             blocked.partition(),
-            blocked.waiting().offset());
+            target);
   }
 
   static ObservedCondition recordsRejected(StageEvidence evidence) {
@@ -296,9 +323,21 @@ final class RecordRules {
         .or(
             () ->
                 evidence.alertOf(
+                    ProblemCode.TIMERS_UNSUPPORTED,
+                    "stage %s cannot run in %s: %s; apply a version that handles timers. The timers"
+                        + " and records remain in Kafka"))
+        .or(
+            () ->
+                evidence.alertOf(
                     ProblemCode.UNREADABLE_RECORDS,
                     "stage %s cannot read the records of %s: %s; fix the reported error. The"
                         + " records remain in Kafka"))
+        .or(
+            () ->
+                evidence.alertOf(
+                    ProblemCode.DUE_WORK_FAILED,
+                    "stage %s cannot write a buffered record of %s that is due: %s; fix the"
+                        + " reported error. The worker keeps the record and retries it"))
         .or(() -> cancelledRecord(evidence))
         .or(
             () ->

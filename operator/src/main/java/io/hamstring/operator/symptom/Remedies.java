@@ -20,6 +20,7 @@ final class Remedies {
         switch (code) {
           case SERVICE_UNAVAILABLE ->
               "fix the reported cause, such as a service that is down or a full volume";
+          case UNSORTED_INPUT -> "let the stage read a sort stage, as shown";
           case MISSING_MODULE -> "install the module in the sidecar's image";
           case WEBHOOK_UNAVAILABLE ->
               "fix the webhook. If it works, correct its URL in the stage's config";

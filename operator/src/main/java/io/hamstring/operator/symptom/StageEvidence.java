@@ -13,6 +13,7 @@ import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.ObservationWindow.StageCounters;
 import io.hamstring.operator.telemetry.Partition;
+import io.hamstring.operator.telemetry.PublishedTime;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.SymptomThresholds;
 import io.hamstring.operator.telemetry.WorkerObservation;
@@ -148,7 +149,11 @@ record StageEvidence(
   }
 
   StageCounters countersWithin(Duration time) {
-    return window.counters().minus(window.sampleAt(now.minus(time)).counters());
+    return window.countersAfter(now.minus(time));
+  }
+
+  PublishedTime publishedTime() {
+    return new PublishedTime(latest(), stage.chain().inputs());
   }
 
   /** The partitions in which a worker cannot continue, with the reason. */

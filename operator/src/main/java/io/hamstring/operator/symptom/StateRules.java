@@ -35,6 +35,12 @@ final class StateRules {
         .or(
             () ->
                 evidence.alertOf(
+                    ProblemCode.TIME_WENT_BACK,
+                    "stage %s is blocked in %s, because its sorted input goes back in time: %s; start"
+                        + " these partitions over, which clears their state and timers"))
+        .or(
+            () ->
+                evidence.alertOf(
                     ProblemCode.STATE_MEMORY,
                     "stage %s is blocked in %s: %s; %s",
                     WorkerStateMemory.remedyFor(evidence.latest())))

@@ -47,6 +47,8 @@ public final class SymptomEvaluator {
           entry(SymptomType.DATA_LOSS, DataLossRules::dataLoss),
           entry(SymptomType.DEAD_LETTER_UNAVAILABLE, RecordRules::deadLetterUnavailable),
           entry(SymptomType.POISON_RECORDS, RecordRules::poisonRecords),
+          entry(SymptomType.EVENT_TIME_STALLED, TimeStallRules::eventTimeStalled),
+          entry(SymptomType.LATE_RECORDS, LateRecordRules::lateRecords),
           entry(SymptomType.RECORDS_REJECTED, RecordRules::recordsRejected),
           entry(SymptomType.PROCESSOR_UNAVAILABLE, RecordRules::processorUnavailable),
           entry(SymptomType.SINK_UNAVAILABLE, RecordRules::sinkUnavailable));
@@ -96,6 +98,9 @@ public final class SymptomEvaluator {
         .ifPresent(loss -> conditions.put(SymptomType.DATA_LOSS, loss));
     RetentionRules.anyRisk(evidence)
         .ifPresent(risk -> conditions.put(SymptomType.RETENTION_RISK, risk));
+    if (!stage.chain().waitingSorts().isEmpty()) {
+      conditions.put(SymptomType.EVENT_TIME_STALLED, TimeStallRules.eventTimeStalled(evidence));
+    }
     return conditions;
   }
 
@@ -141,7 +146,19 @@ public final class SymptomEvaluator {
       String deployment,
       String deadLetterTopic,
       ProcessorKind processor,
-      StagePace pace) {
+      StagePace pace,
+      ChainEvidence chain) {
+
+    /** A stage outside any sorted chain. */
+    public MonitoredStage(
+        String namespace,
+        String name,
+        String deployment,
+        String deadLetterTopic,
+        ProcessorKind processor,
+        StagePace pace) {
+      this(namespace, name, deployment, deadLetterTopic, processor, pace, ChainEvidence.NONE);
+    }
 
     boolean isSql() {
       return processor == ProcessorKind.SQL;

@@ -60,10 +60,13 @@ public enum SymptomType {
       "DeadLetterUnavailable",
       "DeadLetterTopicAvailable",
       "no partition is waiting for its dead-letter topic"),
+  EVENT_TIME_STALLED(
+      "EventTimeStalled", "EventTimeAdvances", "no partition holds back the time of a sort stage"),
   RETENTION_RISK(
       "RetentionRisk", "NoRetentionRisk", "no offsets or unread records are known to expire soon"),
   POISON_RECORDS(
       "PoisonRecords", "NoPoisonRecords", "no record was skipped and no partition is blocked"),
+  LATE_RECORDS("LateRecords", "NoLateRecords", "no record has reached a sort stage too late"),
   FALLING_BEHIND(
       "FallingBehind", "NotFallingBehind", "no stage has an old backlog that is not shrinking"),
   RECORDS_REJECTED(

@@ -1,6 +1,7 @@
 package io.hamstring.operator.symptom;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.ReportedProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionReport;
 import io.hamstring.operator.telemetry.Partition;
@@ -19,10 +20,16 @@ public record WaitingRecord(
   /**
    * The records that block these partitions. A record counts as passed once the committed offset
    * moves beyond it. That test cannot work for a record that is already before the committed
-   * offset, so such records are omitted.
+   * offset, so such records are omitted. So are timers, and the due records in a sort's buffer.
    */
   static List<WaitingRecord> in(Stream<ReportedProblem> waits) {
     return waits
+        .filter(
+            wait ->
+                !wait.is(
+                    ProblemCode.DUE_WORK_FAILED,
+                    ProblemCode.TIMER_FAILED,
+                    ProblemCode.TIMERS_UNSUPPORTED))
         .map(ReportedProblem::partition)
         .filter(partition -> partition.waiting().offset() >= Math.max(0, partition.committed()))
         .map(

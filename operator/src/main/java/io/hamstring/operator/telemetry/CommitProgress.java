@@ -3,10 +3,15 @@ package io.hamstring.operator.telemetry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The committed offsets of a consumer group, and since when it has not committed. Immutable.
+ *
+ * <p>In a sorted chain, the lag of a paced partition does not count as waiting records, while the
+ * overdue records in a sort's buffer and overdue timers do. Firing timers counts as committing.
  *
  * @param committed the last known committed offset of each partition; 0 if nothing was committed
  * @param stalledSince since when each partition with waiting records has had no commit
@@ -71,12 +76,21 @@ record CommitProgress(
 
   CommitProgress plus(Map<String, WorkerObservation> earlier, StageObservation observation) {
     var latest = latestCommitted(observation);
+    var times = TimeReports.in(observation);
+    var waiting = new HashSet<>(observation.partitions().keySet());
+    waiting.removeIf(partition -> observation.lagOf(partition).toOptional().orElse(0) == 0);
+    waiting.removeAll(times.paced());
+    var timesBefore = new TimeReports(earlier.values());
+    waiting.addAll(times.overdueAfter(timesBefore));
+    var firing = times.firingAfter(timesBefore);
+    waiting.removeAll(firing);
+    boolean hasCommitted = hasNewCommits(observation, latest) || !firing.isEmpty();
     return new CommitProgress(
         latest,
-        nextStalledSince(observation, latest),
-        nextNoCommitSince(observation, latest),
+        nextStalledSince(observation, latest, waiting),
+        nextNoCommitSince(observation, hasCommitted, waiting),
         knowsAllOffsets(observation) ? null : committedBeforeRestart,
-        nextDeaths(earlier, observation, hasNewCommits(observation, latest)));
+        nextDeaths(earlier, observation, hasCommitted));
   }
 
   /** If one poll shows a commit and a death, the commit came first. */
@@ -140,7 +154,7 @@ record CommitProgress(
   }
 
   private Map<Partition, Instant> nextStalledSince(
-      StageObservation observation, Map<Partition, Long> latest) {
+      StageObservation observation, Map<Partition, Long> latest, Set<Partition> waiting) {
     if (observation.partitions().isEmpty() && !observation.cluster().isReachable()) {
       return stalledSince;
     }
@@ -150,7 +164,7 @@ record CommitProgress(
       var before = stalledSince.get(partition);
       if (!lag.isKnown() && before != null) {
         since.put(partition, before);
-      } else if (lag.isKnown() && lag.value() > 0) {
+      } else if (lag.isKnown() && waiting.contains(partition)) {
         var isStalled = before != null && latest.get(partition).equals(committed.get(partition));
         since.put(partition, isStalled ? before : observation.at());
       }
@@ -158,15 +172,16 @@ record CommitProgress(
     return since;
   }
 
-  private Instant nextNoCommitSince(StageObservation observation, Map<Partition, Long> latest) {
+  private Instant nextNoCommitSince(
+      StageObservation observation, boolean hasCommitted, Set<Partition> waiting) {
     var lag = observation.lag();
-    if (lag.isComplete() && lag.total().value() == 0) {
+    if (lag.isComplete() && waiting.isEmpty()) {
       return null;
     }
     if (noCommitSince != null) {
-      return hasNewCommits(observation, latest) ? observation.at() : noCommitSince;
+      return hasCommitted ? observation.at() : noCommitSince;
     }
-    return lag.total().isKnown() && lag.total().value() > 0 ? observation.at() : null;
+    return lag.total().isKnown() && !waiting.isEmpty() ? observation.at() : null;
   }
 
   private boolean hasNewCommits(StageObservation observation, Map<Partition, Long> latest) {

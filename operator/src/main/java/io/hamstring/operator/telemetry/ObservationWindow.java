@@ -201,6 +201,11 @@ public record ObservationWindow(
         .orElse(earlierSamples.get(0));
   }
 
+  /** What the workers have counted since the latest sample at or before {@code moment}. */
+  public StageCounters countersAfter(Instant moment) {
+    return counters.minus(sampleAt(moment).counters());
+  }
+
   /**
    * The fraction of the offsets committed within {@code time} that were records, as opposed to
    * transaction markers and aborted records. It is 1 if the workers' counters cannot tell.
@@ -257,6 +262,8 @@ public record ObservationWindow(
    *
    * @param lastStableOffsetSum sum of the last stable offsets; unknown unless all are known
    * @param positionSum sum of the offsets at which workers continue; unknown unless all are known
+   * @param isCounted false if a ready worker did not answer, so that {@code counters} lacks its
+   *     latest records
    */
   public record StageSample(
       Instant at,
@@ -264,7 +271,8 @@ public record ObservationWindow(
       MaybeUnknownLong lastStableOffsetSum,
       MaybeUnknownLong positionSum,
       MaybeUnknownLong members,
-      StageCounters counters) {}
+      StageCounters counters,
+      boolean isCounted) {}
 
   /**
    * The sum of the counters of a stage's workers since the operator first polled the stage.
@@ -274,6 +282,8 @@ public record ObservationWindow(
    * @param filteredRecords records that the stage dropped as not relevant
    * @param provenRecordsIn the part of {@code recordsIn} committed outside a canary trial
    * @param provenPoisonRecords the part of {@code poisonRecords} discarded outside a canary trial
+   * @param lateRecords records that reached a sort behind its clock; rejected ones are not part of
+   *     {@code poisonRecords}
    */
   public record StageCounters(
       long recordsIn,
@@ -282,12 +292,14 @@ public record ObservationWindow(
       long invalidRecords,
       long filteredRecords,
       long provenRecordsIn,
-      long provenPoisonRecords) {
+      long provenPoisonRecords,
+      long lateRecords) {
 
-    static final StageCounters ZERO = new StageCounters(0, 0, 0, 0, 0, 0, 0);
+    static final StageCounters ZERO = new StageCounters(0, 0, 0, 0, 0, 0, 0, 0);
 
     static StageCounters of(WorkerReport report) {
       var counters = report.counters();
+      var time = report.extensions().time();
       return new StageCounters(
           counters.recordsIn(),
           counters.aborts(),
@@ -295,12 +307,13 @@ public record ObservationWindow(
           counters.invalid(),
           counters.filtered(),
           counters.recordsIn(),
-          counters.deadLettered() + counters.skipped());
+          counters.deadLettered() + counters.skipped(),
+          time == null ? 0 : time.lateRecords());
     }
 
     StageCounters unproven() {
       return new StageCounters(
-          recordsIn, aborts, poisonRecords, invalidRecords, filteredRecords, 0, 0);
+          recordsIn, aborts, poisonRecords, invalidRecords, filteredRecords, 0, 0, lateRecords);
     }
 
     StageCounters plus(StageCounters other) {
@@ -311,7 +324,8 @@ public record ObservationWindow(
           invalidRecords + other.invalidRecords,
           filteredRecords + other.filteredRecords,
           provenRecordsIn + other.provenRecordsIn,
-          provenPoisonRecords + other.provenPoisonRecords);
+          provenPoisonRecords + other.provenPoisonRecords,
+          lateRecords + other.lateRecords);
     }
 
     public StageCounters minus(StageCounters earlier) {
@@ -322,7 +336,8 @@ public record ObservationWindow(
           invalidRecords - earlier.invalidRecords,
           filteredRecords - earlier.filteredRecords,
           provenRecordsIn - earlier.provenRecordsIn,
-          provenPoisonRecords - earlier.provenPoisonRecords);
+          provenPoisonRecords - earlier.provenPoisonRecords,
+          lateRecords - earlier.lateRecords);
     }
   }
 }

@@ -124,7 +124,8 @@ public record StageObservation(
         sum(PartitionOffsets::lastStable),
         sum(partitionOffsets -> partitionOffsets.position(effectiveOffsetReset())),
         group.size(),
-        counters);
+        counters,
+        workers.stream().noneMatch(one -> one.isRunning() && one.ready() && !one.hasNewReport()));
   }
 
   private MaybeUnknownLong sum(Function<PartitionOffsets, MaybeUnknownLong> part) {

@@ -105,18 +105,10 @@ public record StageWorkerStatus(
   /** The same with the workers of the stage that this one replaces under another name. */
   public StageWorkerStatus withPredecessors(int pods, int readyPods) {
     int all = wanted > 0 ? wanted : pods;
+    int allReady = Math.min(all, ready + readyPods);
     return pods == 0
         ? this
-        : new StageWorkerStatus(
-            stage,
-            all,
-            Math.min(all, ready + readyPods),
-            standby,
-            StagePhase.ROLLING_OUT,
-            progressedAt,
-            detail,
-            isOnlyWaiting,
-            addedAt);
+        : with(all, allReady, StagePhase.ROLLING_OUT, detail, StageRollout.NONE);
   }
 
   /** The same with a rollout that waits for this reason. */
@@ -152,32 +144,27 @@ public record StageWorkerStatus(
   }
 
   private StageWorkerStatus with(StagePhase otherPhase, String otherDetail) {
+    return with(wanted, ready, otherPhase, otherDetail, rollout);
+  }
+
+  private StageWorkerStatus with(
+      int all, int allReady, StagePhase otherPhase, String otherDetail, StageRollout progress) {
     return new StageWorkerStatus(
         stage,
-        wanted,
-        ready,
+        all,
+        allReady,
         standby,
         otherPhase,
         progressedAt,
         otherDetail,
         isOnlyWaiting,
         addedAt,
-        rollout);
+        progress);
   }
 
   /** Returns a copy with the progress of the stage's rollout. */
   public StageWorkerStatus withRollout(StageRollout progress) {
-    return new StageWorkerStatus(
-        stage,
-        wanted,
-        ready,
-        standby,
-        phase,
-        progressedAt,
-        detail,
-        isOnlyWaiting,
-        addedAt,
-        progress);
+    return with(wanted, ready, phase, detail, progress);
   }
 
   /** Whether enough workers are ready: one of several, or a quarter of many, may be missing. */

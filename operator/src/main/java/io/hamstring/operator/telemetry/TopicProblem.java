@@ -20,6 +20,8 @@ public record TopicProblem(Kind kind, Role role, String detail) {
     MISSING,
     NOT_CREATED,
     PARTITIONS_NOT_ADDED,
+    /** A sorted chain cannot use this output. The detail names the topic and the remedy. */
+    UNFIT_FOR_SORTING,
     NO_ANSWER
   }
 }

@@ -30,6 +30,14 @@ public record TopicRetention(String topic, long millis, boolean keepsTimestamps)
         .min(Comparator.comparingLong(TopicRetention::millis));
   }
 
+  /** Why a sorted chain cannot use a topic that does not keep timestamps, and the remedy. */
+  public static String describeAppendTime(String topic) {
+    return ("topic %s has message.timestamp.type=LogAppendTime, which replaces the event time that"
+            + " the sorted chain requires; set message.timestamp.type=CreateTime on the topic with"
+            + " kafka-configs.sh")
+        .formatted(topic);
+  }
+
   /** Records with an earlier timestamp can be deleted at once. */
   public Instant cutoff(Instant now) {
     return Instant.ofEpochMilli(Math.max(0, now.minus(Duration.ofMillis(millis)).toEpochMilli()));

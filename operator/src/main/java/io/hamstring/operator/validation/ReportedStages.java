@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Determines the running stages from a status that has no applied spec, as written by earlier
@@ -32,13 +31,8 @@ final class ReportedStages {
     var hasWorkers =
         status.stages.stream()
             .anyMatch(stage -> stage.readyReplicas != null && stage.readyReplicas > 0);
-    return hasReason(resource, "Paused") && !hasWorkers ? List.of() : status.stages;
-  }
-
-  private static boolean hasReason(HamstringPipeline resource, String reason) {
-    return Stream.ofNullable(resource.getStatus().conditions)
-        .flatMap(List::stream)
-        .anyMatch(condition -> reason.equals(condition.reason));
+    var isPaused = AppliedSpec.reasonsOf(resource).anyMatch("Paused"::equals);
+    return isPaused && !hasWorkers ? List.of() : status.stages;
   }
 
   /** Whether the status lists a running stage. */
@@ -72,7 +66,8 @@ final class ReportedStages {
    */
   static Set<String> exclusiveNames(HamstringPipeline resource) {
     var names = new HashSet<String>();
-    if (!exist(resource) || hasReason(resource, "UsedByAnotherPipeline")) {
+    if (!exist(resource)
+        || AppliedSpec.reasonsOf(resource).anyMatch("UsedByAnotherPipeline"::equals)) {
       return names;
     }
     var metadata = resource.getMetadata();

@@ -1,12 +1,15 @@
 import { empty, h, render } from './dom.js';
 import { StageHistory } from './history.js';
-import { listPage, pipelinePage } from './views.js';
+import { listPage, mostInteresting, pipelinePage } from './views.js';
 import { ALL_UNKNOWN, duration, healthOf } from './text.js';
 
 const POLL_MILLIS = 1000;
+/** A hidden page only keeps its title current. */
+const HIDDEN_POLL_MILLIS = 10_000;
 const TIMEOUT_MILLIS = 10_000;
 /** Of the main element. */
 const PADDING = 24;
+const KUBERNETES_NAME = /^[a-z0-9][a-z0-9.-]*$/;
 
 const [header, main, news] = ['header', 'main', '#news'].map((q) => document.querySelector(q));
 
@@ -17,6 +20,9 @@ const state = {
   pipelines: new Map(),
   histories: new Map(),
   filter: '',
+  /** The stage whose details are shown while the route names none. */
+  defaultStage: undefined,
+  requestedAt: 0,
   /** Operator's clock minus browser's clock. */
   clockOffset: 0,
   /** The operator's time of the latest update. */
@@ -24,13 +30,14 @@ const state = {
   lostSince: null,
 };
 
-/** The route is [], [namespace, pipeline] or [namespace, pipeline, stage]. */
+/** The route is [], [namespace, pipeline] or [namespace, pipeline, stage]. A malformed one is []. */
 function readRoute() {
-  const route = location.hash.split('/').slice(1).filter(Boolean).map(decodeURIComponent);
+  const names = location.hash.split('/').slice(1).filter(Boolean);
+  const route = names.length > 1 && names.slice(0, 2).every((name) => KUBERNETES_NAME.test(name)) ? names : [];
   const isOtherPipeline = route.slice(0, 2).join('/') !== state.route.slice(0, 2).join('/');
   state.route = route;
   if (isOtherPipeline) {
-    Object.assign(state, { isLoaded: false, pipelines: new Map(), histories: new Map() });
+    Object.assign(state, { isLoaded: false, pipelines: new Map(), histories: new Map(), defaultStage: undefined });
     scrollTo(0, 0);
   }
   draw();
@@ -40,16 +47,21 @@ function readRoute() {
 /** Asks for all pipelines, or for the open one. */
 async function load() {
   const { route } = state;
-  const path = ['pipelines', ...route.slice(0, 2).map(encodeURIComponent)].join('/');
+  const path = ['pipelines', ...route.slice(0, 2)].join('/');
+  state.requestedAt = performance.now();
   try {
     const answer = await fetch(path, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
     const update = await answer.json();
     if (route === state.route) receive(update);
   } catch {
-    state.lostSince ??= Date.now();
-    state.pipelines = new Map([...state.pipelines].map(([key, pipeline]) => [key, asStale(pipeline)]));
+    markStale();
   }
   draw();
+}
+
+function markStale() {
+  state.lostSince ??= Date.now();
+  state.pipelines = new Map([...state.pipelines].map(([key, pipeline]) => [key, asStale(pipeline)]));
 }
 
 /** A pipeline without the figures and states that only a current update can tell. */
@@ -58,19 +70,26 @@ function asStale(pipeline) {
     ...stage,
     isStale: true,
     lag: null,
+    eventTime: stage.eventTime && {},
     workers: stage.workers.map((worker) => ({ ...worker, state: 'UNKNOWN' })),
     partitions: stage.partitions.map((partition) => ({ ...partition, lag: null })),
   }));
-  return { ...pipeline, health: 'UNKNOWN', lag: null, readyWorkers: '?', stages };
+  return { ...pipeline, health: 'UNKNOWN', lag: null, readyWorkers: '?', progress: null, stages };
 }
 
 function receive(update) {
+  // An operator that is stopping or starting again answers, but knows no pipelines.
+  if (!update.active && state.isActive && state.isLoaded) {
+    markStale();
+    return;
+  }
   state.pipelines = new Map(update.pipelines.map((one) => [`${one.namespace}/${one.name}`, one]));
   for (const pipeline of update.pipelines) {
     for (const stage of pipeline.stages) {
       if (!state.histories.has(stage.name)) state.histories.set(stage.name, new StageHistory());
       state.histories.get(stage.name).add(stage, pipeline.takeovers, update.at);
     }
+    state.defaultStage = mostInteresting(pipeline, state.defaultStage);
   }
   Object.assign(state, {
     isLoaded: true,
@@ -81,9 +100,8 @@ function receive(update) {
   });
 }
 
-/** A hidden page asks for nothing, so that the operator has no work with it. */
 async function poll() {
-  if (!document.hidden) await load();
+  if (!document.hidden || performance.now() - state.requestedAt >= HIDDEN_POLL_MILLIS) await load();
   setTimeout(poll, POLL_MILLIS);
 }
 
@@ -105,13 +123,13 @@ function draw() {
 function content(now) {
   if (!state.isLoaded) return [empty(state.lostSince ? 'The operator is not responding.' : 'Loading …')];
   if (!state.isActive) {
-    return [empty('This operator replica is not the leader. Connect to the pod that holds the leader Lease.')];
+    return [empty('This operator replica is starting, or is not the leader. Connect to the pod that holds the leader Lease.')];
   }
   const [namespace, name, stage] = state.route;
   if (!name) return listPage([...state.pipelines.values()], state.filter, now, setFilter, state.lostSince);
   const pipeline = state.pipelines.get(`${namespace}/${name}`);
   return pipeline
-    ? pipelinePage(pipeline, stage, state.histories, now, main.clientWidth - 2 * PADDING)
+    ? pipelinePage(pipeline, [stage, state.defaultStage], state.histories, now, main.clientWidth - 2 * PADDING)
     : [empty(`There is no pipeline ${name} in the namespace ${namespace}.`)];
 }
 

@@ -71,13 +71,13 @@ function topicNode({ topic, isDeadLetter }, stages) {
 function stageCard(stage, href, problems, isSelected, histories) {
   const problem = problems.find((one) => one.stage === stage.name);
   const rate = stage.isStale ? null : histories.get(stage.name).rate();
-  const speed = h('span', { class: 'soft' }, rate == null ? stage.type : `${number(rate)}/s`);
+  const speed = h('span', { class: 'soft' }, rate == null ? 'Unknown' : `${number(rate)}/s`);
   return h('a', {
     class: `card ${problem ? (problem.stopsStage ? 'bad' : 'warn') : ''}`,
     href,
     'aria-current': isSelected && 'true',
   },
-  h('b', { title: stage.name }, stage.name),
+  h('b', { title: `${stage.name} (${stage.type})` }, stage.name),
   h('span', { class: 'figures' }, h('span', { class: 'dots' }, stage.workers.slice(0, 10).map((worker) => h('i', {
     key: worker.pod, class: worker.state.toLowerCase(), title: `${worker.pod}: ${words(worker.state)}`,
   })), stage.workers.length > 10 && `+${stage.workers.length - 10}`,

@@ -11,8 +11,7 @@ const badge = (pipeline) => {
 
 /** All pipelines, the sick ones first. */
 export function listPage(pipelines, filter, now, onFilter, isStale) {
-  const text = (one) => [one.namespace, one.name, healthOf(one).text, one.problems[0]?.type].join(' ').toLowerCase();
-  const shown = pipelines.filter((one) => text(one).includes(filter.toLowerCase())).sort(byHealth);
+  const shown = pipelines.filter((one) => searchText(one).includes(filter.trim().toLowerCase())).sort(byHealth);
   const sick = pipelines.filter((one) => healthOf(one).needsHelp).length;
   const total = `${pipelines.length} ${pipelines.length === 1 ? 'pipeline' : 'pipelines'}`;
   const heading = sick ? `${sick} of ${total} ${sick === 1 ? 'needs' : 'need'} attention` : `${total}, no problems`;
@@ -31,43 +30,57 @@ export function listPage(pipelines, filter, now, onFilter, isStale) {
   ];
 }
 
+const problemTitle = ({ stage, type }) => `${stage ? `${stage}: ` : ''}${words(type)}`;
+
+/** What a pipeline's row shows, and the names of all its problems. */
+const searchText = (one) => [
+  one.namespace, one.name, healthOf(one).text,
+  one.problems.length ? whatAndRemedy(one.problems[0])[0] : one.progress && words(one.progress.reason),
+  ...one.problems.flatMap((problem) => [problemTitle(problem), problem.type]),
+].join(' ').toLowerCase();
+
 function listRow(one, now) {
   const [problem] = one.problems;
   return h('tr', { key: `${one.namespace}/${one.name}` },
     h('td', null, h('a', { href: `#/${one.namespace}/${one.name}` }, one.name), h('small', null, one.namespace)),
     h('td', null, badge(one)),
-    h('td', null, problem && [
-      h('b', null, `${problem.stage ? `${problem.stage}: ` : ''}${words(problem.type)}`),
+    h('td', null, problem ? [
+      h('b', null, problemTitle(problem)),
       ` for ${duration(now - problem.since)}`,
       one.problems.length > 1 && `, and ${one.problems.length - 1} more`,
       h('small', null, whatAndRemedy(problem)[0]),
-    ]),
+    ] : one.progress && h('span', { class: 'soft' }, words(one.progress.reason))),
     h('td', { 'data-label': 'Lag' }, number(one.lag)),
     h('td', { 'data-label': 'Workers' }, `${one.readyWorkers}/${one.wantedWorkers}`));
 }
 
-/** One pipeline: what is wrong, the graph of its stages, and one stage in detail. */
-export function pipelinePage(pipeline, chosen, histories, now, width) {
-  const { stages, problems, takeovers } = pipeline;
-  const stage = stages.find((one) => one.name === chosen) ?? mostInteresting(pipeline);
+/** One pipeline: what is wrong, the graph of its stages, and the first existing stage of `choices` in detail. */
+export function pipelinePage(pipeline, choices, histories, now, width) {
+  const { stages, problems, progress, takeovers } = pipeline;
+  const stage = choices.map((name) => stages.find((one) => one.name === name)).find(Boolean);
   return [
     h('div', { class: 'title' },
       h('h1', null, pipeline.name), badge(pipeline),
       figure('Lag', number(pipeline.lag)),
       figure('Workers', `${pipeline.readyWorkers}/${pipeline.wantedWorkers}`)),
+    progress && h('p', { class: 'progress' }, h('b', null, words(progress.reason)), ' ', progress.message),
     problems.length > 0 && h('section', { class: 'problems', 'aria-label': 'Problems' },
       problems.map((problem) => problemCard(problem, pipeline, now))),
     stages.length > 0
       && h('section', { 'aria-label': 'Stages and topics' }, flowGraph(pipeline, stage, histories, width)),
+    eventTimeTable(stages.filter((one) => one.eventTime)),
     stage && stageDetails(stage, takeovers, histories.get(stage.name), now, width),
   ].filter(Boolean);
 }
 
-/** The stage with the worst problem, else with the latest dead worker, else with the largest lag. */
-function mostInteresting({ stages, problems, takeovers }) {
-  const name = problems.find((problem) => problem.stage)?.stage ?? takeovers.findLast((one) => !one.planned)?.stage;
-  return stages.find((stage) => stage.name === name)
-    ?? stages.reduce((a, b) => ((b.lag ?? 0) > (a?.lag ?? -1) ? b : a), undefined);
+/**
+ * The name of the stage with the worst problem, else with the latest dead worker, else of the one
+ * shown so far. The largest lag decides only at first, because it moves between healthy stages.
+ */
+export function mostInteresting({ stages, problems, takeovers }, shown) {
+  return [problems.find((problem) => problem.stage)?.stage, takeovers.findLast((one) => !one.planned)?.stage, shown]
+    .find((name) => stages.some((stage) => stage.name === name))
+    ?? stages.reduce((a, b) => ((b.lag ?? 0) > (a?.lag ?? -1) ? b : a), undefined)?.name;
 }
 
 const figure = (name, value) => h('dl', { class: 'figure' }, h('dt', null, name), h('dd', null, value));
@@ -82,6 +95,20 @@ function problemCard(problem, pipeline, now) {
     h('p', null, what),
     problem.consequences.length > 0 && h('p', null, `This also causes: ${problem.consequences.map(words).join(', ')}`),
     remedy && h('p', { class: 'remedy' }, remedy));
+}
+
+/** The stages of sorted chains. Only a sort counts late records, and the timer columns require a stage with timers. */
+function eventTimeTable(stages) {
+  const hasTimers = stages.some((stage) => stage.eventTime.timers);
+  return stages.length > 0 && h('section', { class: 'event-time', 'aria-label': 'Event time' },
+    h('table', null,
+      tableHead('Stage', 'Event time behind by', 'Late records in the last 10 min', ...(hasTimers ? ['Pending timers', 'Overdue timers'] : [])),
+      h('tbody', null, stages.map(({ name, type, eventTime: { delayMillis, lateRecords, timers } }) => h('tr', { key: name },
+        h('td', null, name),
+        h('td', null, delayMillis == null ? 'Unknown' : duration(delayMillis)),
+        h('td', null, type !== 'sort' ? '' : lateRecords == null ? 'Unknown' : exactNumber(lateRecords)),
+        hasTimers && h('td', null, timers ? exactNumber(timers.pending) : ''),
+        hasTimers && h('td', null, timers ? exactNumber(timers.overdue) : ''))))));
 }
 
 function stageDetails(stage, allTakeovers, history, now, width) {
@@ -104,14 +131,14 @@ function workerLetter(pod, history) {
 }
 
 /** Why a worker is gone, and who took over. After a planned stop, the stage may want no workers. */
-function takeoverText(takeover, history) {
+function takeoverText(takeover, worker) {
   const count = ({ length }) => `${length} ${length === 1 ? 'partition' : 'partitions'}`;
   const taken = takeover.partitions.filter((moved) => moved.successor);
   const waiting = takeover.partitions.filter((moved) => !moved.successor);
   const successors = [...new Set(taken.map((moved) => moved.successor))];
   return [
     takeover.planned ? ' stopped as planned. ' : ` died: ${takeover.cause}. `,
-    successors.map((pod, i) => [i > 0 && ' and ', workerLetter(pod, history)]),
+    successors.map((pod, i) => [i > 0 && ' and ', worker(pod)]),
     taken.length > 0 && ` took over ${waiting.length ? '' : 'its '}${count(taken)}${
       takeover.planned ? '' : ` after ${duration(takeoverMillis(takeover))}`}. `,
     waiting.length > 0 && !takeover.planned && `Waiting for ${count(waiting)} to be reassigned.`,
@@ -120,9 +147,11 @@ function takeoverText(takeover, history) {
 
 /** Dead or stopped workers and recoveries, the latest first. */
 function events(stage, takeovers, history) {
+  // The list of workers explains only the letters of those that still exist.
+  const worker = (pod) => [workerLetter(pod, history), stage.workers.every((one) => one.pod !== pod) && ` ${pod}`];
   const entries = [
-    ...takeovers.map((one) => [one.at, workerLetter(one.pod, history), takeoverText(one, history)]),
-    ...stage.recoveries.map((one) => [one.at, workerLetter(one.pod, history), one.tookMillis == null
+    ...takeovers.map((one) => [one.at, worker(one.pod), takeoverText(one, worker)]),
+    ...stage.recoveries.map((one) => [one.at, worker(one.pod), one.tookMillis == null
       ? ` is recovering from “${words(one.cause)}”.`
       : ` recovered from “${words(one.cause)}” in ${duration(one.tookMillis)}.`]),
   ].sort((a, b) => b[0] - a[0]).slice(0, 8);

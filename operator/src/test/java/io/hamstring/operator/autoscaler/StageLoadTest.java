@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.operator.telemetry.ChainReports;
 import io.hamstring.operator.telemetry.ObservationWindow;
 import io.hamstring.operator.telemetry.PersistedWindow;
 import io.hamstring.operator.telemetry.StageObservation;
@@ -90,6 +91,28 @@ class StageLoadTest {
             .build();
 
     assertThat(load(1, stageObservation).lag().value()).isEqualTo(10_000);
+  }
+
+  @Test
+  void pacedPartitionsAreNoLoadAndDoNotLowerTheKnownRate() {
+    var load = pacedLoad(1);
+
+    assertThat(load.lag().value()).isEqualTo(10_000 + 60 * 70);
+    assertThat(load.work().hasBacklog()).isTrue();
+    assertThat(load.work().drainsUnevenly()).isTrue();
+    assertThat(pacedLoad(0, 1).lag().value()).isZero();
+    assertThat(pacedLoad(0, 1).work().hasBacklog()).isFalse();
+  }
+
+  @Test
+  void backlogOfASortedChainIsLoadWhileNothingIsPaced() {
+    assertThat(pacedLoad())
+        .isEqualTo(load(1, with(busy(0, 60)), with(busy(30, 60)), with(busy(60, 60))));
+  }
+
+  private static StageLoad pacedLoad(Integer... paced) {
+    var report = ChainReports.paced(Report.of("w-0", 1), paced);
+    return load(1, with(busy(0, 60)), with(busy(30, 60)), busy(60, 60).worker(report).build());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.hamstring.operator.condition.SimulatedOperator.POLL_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.operator.controller.OperatorSettings;
+import io.hamstring.operator.status.SimulatedChain;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.TelemetryConfig;
 import io.hamstring.operator.telemetry.TimeScale;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,10 +76,21 @@ class DocumentedDelaysTest {
   @ParameterizedTest
   @MethodSource("delays")
   void theConditionAppearsAfterItsDocumentedTime(Delay delay) {
-    long seconds = new TimedFault(delay.fault()).secondsUntil(delay.condition());
+    long seconds =
+        switch (delay.fault()) {
+          case "EventTimeStalled" -> inChain(delay, chain -> chain.first.input(0).holdsTime = true);
+          case "LateRecords" -> inChain(delay, chain -> chain.sort.lateRecords++);
+          default -> new TimedFault(delay.fault()).secondsUntil(delay.condition());
+        };
 
     assertThat(delay.unit().equals("min") ? Math.round(seconds / 60.0) : seconds)
         .as("%s, measured as %s s", delay, seconds)
         .isEqualTo(delay.time());
+  }
+
+  private static long inChain(Delay delay, Consumer<SimulatedChain> fault) {
+    var chain = SimulatedChain.running();
+    fault.accept(chain);
+    return chain.secondsUntil(SymptomType.ofId(delay.condition()).orElseThrow());
   }
 }

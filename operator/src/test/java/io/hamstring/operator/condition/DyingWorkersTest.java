@@ -272,8 +272,15 @@ class DyingWorkersTest {
     worker.die(false);
     stage.run(70);
 
+    // The spec shows that the stage is in no sorted chain.
     assertThat(falseConditions())
-        .containsExactly("InputWithoutOutput", "PartitionStalled", "GhostMember", "FallingBehind");
+        .containsExactly(
+            "InputWithoutOutput",
+            "PartitionStalled",
+            "GhostMember",
+            "EventTimeStalled",
+            "LateRecords",
+            "FallingBehind");
   }
 
   private List<String> falseConditions() {

@@ -54,13 +54,15 @@ class ExpiredOffsetsScenariosTest {
       servers = broker.bootstrapServers();
       admin = client;
       produce();
-      consume("consumer", "consumer");
-      consume("reset", "consumer");
-      consume("classic", "classic");
-      consume("timed", "classic");
 
       try (var operator = HamstringOperator.start(watched.client, MockApiServer.settings())) {
-        suspend(watched, "classic", "consumer");
+        // The operator recognizes an expiry only if it has watched the group for the retention.
+        for (var protocol : List.of("classic", "consumer")) {
+          consume(protocol, protocol);
+          suspend(watched, protocol);
+        }
+        consume("reset", "consumer");
+        consume("timed", "classic");
         try (var interrupted =
             HamstringOperator.start(unwatched.client, MockApiServer.settings())) {
           suspend(unwatched, "timed", "reset");

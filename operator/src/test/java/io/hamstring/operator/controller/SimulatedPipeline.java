@@ -134,6 +134,12 @@ final class SimulatedPipeline
     isReconcileDue = true;
   }
 
+  /** Reconciles once, with this object in the cache but not in the API server. */
+  void reconcileWithCached(HasMetadata object) {
+    cache.write(object, same -> same);
+    reconciler.reconcile(resource, null);
+  }
+
   /** Runs an action at a random time while one reconciliation follows another. */
   void soon(Runnable action) {
     pendingAction = action;
@@ -181,7 +187,7 @@ final class SimulatedPipeline
     return Set.copyOf(stored().deployments().stream().map(SimulatedWorkers::versionOf).toList());
   }
 
-  private PipelineObjects stored() {
+  PipelineObjects stored() {
     var objects = stored.values().stream().<HasMetadata>flatMap(List::stream).toList();
     return new PipelineObjects(key, resource.getMetadata().getUid(), objects, List.of());
   }

@@ -1,13 +1,21 @@
 package io.hamstring.operator.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.WorkerPodConstants;
+import io.hamstring.contract.report.TimeReport;
+import io.hamstring.contract.report.TimeReport.Awaited;
+import io.hamstring.contract.report.TimeReport.PartitionTime;
+import io.hamstring.contract.settings.TimeChain;
 import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.resources.PipelineObjects;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.spec.ReservedPodNames;
+import io.hamstring.operator.telemetry.ChainReports;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
 import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PartitionOffsets;
@@ -19,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -35,6 +44,8 @@ final class SimulatedWorkers {
   private final List<Worker> workers = new ArrayList<>();
   private final Map<String, Long> ends = new TreeMap<>();
   private final Map<String, Long> committed = new HashMap<>();
+  private final Map<String, Long> buffered = new TreeMap<>();
+  private final Map<String, TimeChain> chains = new HashMap<>();
   private final Set<String> failingVersions = new HashSet<>();
   private final int meanSecondsToStop;
   private int started;
@@ -74,6 +85,15 @@ final class SimulatedWorkers {
         .toList();
   }
 
+  /** The input topics of sorts that have committed records without writing them. */
+  List<String> topicsWithBufferedRecords() {
+    return buffered.keySet().stream().filter(topic -> buffered.get(topic) > 0).toList();
+  }
+
+  void produce(String topic) {
+    ends.merge(topic, 1L, Long::sum);
+  }
+
   /** Lets one second pass. In some runs, a replaced pod lasts for many polls. */
   void advance(PipelineObjects stored) {
     var wanted = stored.deployments().stream().map(SimulatedWorkers::versionOf).toList();
@@ -87,11 +107,47 @@ final class SimulatedWorkers {
     for (var worker : workers) {
       // A worker that is stopping reads nothing more, but can still write its last batch.
       if (wanted.contains(worker.version()) && random.nextBoolean()) {
-        worker.settings().inputs().forEach(topic -> committed.put(topic, endOf(topic)));
+        readChain(worker.settings(), stored);
+        worker.settings().inputs().forEach(topic -> process(worker.settings(), topic));
       }
-      if (!wanted.contains(worker.version()) && random.nextInt(5) == 0) {
-        worker.settings().outputs().forEach(output -> ends.merge(output.topic(), 1L, Long::sum));
+      if (!wanted.contains(worker.version()) && random.nextInt(5) == 0 && hasBatch(worker)) {
+        worker.settings().outputs().forEach(output -> produce(output.topic()));
       }
+    }
+  }
+
+  /** A sort writes only what it has buffered. */
+  private boolean hasBatch(Worker worker) {
+    return worker.settings().type() != StageType.SORT
+        || worker.settings().inputs().stream().anyMatch(topicsWithBufferedRecords()::contains);
+  }
+
+  /** The kubelet delivers a changed ConfigMap late. */
+  private void readChain(WorkerSettings.Stage stage, PipelineObjects stored) {
+    var entry = stored.rolloutEntriesOf(stage.name()).get(TimeChain.ENTRY);
+    if (entry != null && random.nextInt(4) == 0) {
+      chains.put(stage.name(), TimeChain.parse(entry).orElseThrow());
+    }
+  }
+
+  /** A sort's {@code lateness} is so long that only the end of its input releases records. */
+  private void process(WorkerSettings.Stage stage, String topic) {
+    var chain = chains.getOrDefault(stage.name(), TimeChain.NONE);
+    long lag = endOf(topic) - committed.getOrDefault(topic, 0L);
+    var isSource = !topic.startsWith("pipeline-");
+    var hasEnded = !isSource && chain.sources().contains(topic);
+    assertThat(hasEnded && lag > 0).as("late records in %s", topic).isFalse();
+    if (!chain.drains()) {
+      committed.put(topic, endOf(topic));
+      if (stage.type() == StageType.SORT) {
+        buffered.merge(topic, lag, Long::sum);
+      }
+    }
+    if ((chain.drains() || hasEnded)
+        && buffered.getOrDefault(topic, 0L) > 0
+        && random.nextInt(10) == 0) {
+      buffered.put(topic, buffered.get(topic) / 2);
+      stage.outputs().forEach(output -> produce(output.topic()));
     }
   }
 
@@ -142,11 +198,14 @@ final class SimulatedWorkers {
     var reports =
         workers.stream()
             .filter(worker -> worker.settings().name().equals(stage.name()))
-            .map(this::reportOf)
+            .map(worker -> Map.entry(reportOf(worker), timeOf(worker.settings())))
             .toList();
     return second -> {
       var seen = StageObservations.at(second);
-      reports.forEach(report -> seen.worker(report.at(second).report()));
+      reports.forEach(
+          report ->
+              seen.worker(
+                  ChainReports.with(report.getKey().at(second), report.getValue().orElse(null))));
       return with(partitions, seen.build());
     };
   }
@@ -170,6 +229,21 @@ final class SimulatedWorkers {
         seen.changelogs(),
         seen.unavailableFeatures(),
         seen.sharedNames());
+  }
+
+  private Optional<TimeReport> timeOf(WorkerSettings.Stage stage) {
+    if (stage.type() != StageType.SORT) {
+      return Optional.empty();
+    }
+    var drains = chains.getOrDefault(stage.name(), TimeChain.NONE).drains();
+    var partitions = new ArrayList<PartitionTime>();
+    for (var topic : stage.inputs()) {
+      long records = buffered.getOrDefault(topic, 0L);
+      var awaited = drains && records == 0 ? Awaited.DRAINED : Awaited.UPSTREAM;
+      var time = StageObservations.T0;
+      partitions.add(new PartitionTime(topic, 0, time, time, null, false, awaited, records, null));
+    }
+    return Optional.of(new TimeReport(partitions, null, null, 0));
   }
 
   /** No worker ever proves its version. */

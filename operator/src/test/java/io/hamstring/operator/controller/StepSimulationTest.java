@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.hamstring.contract.names.Incarnation;
+import io.hamstring.contract.settings.TimeChain;
 import io.hamstring.operator.desired.StagePhase;
+import io.hamstring.operator.spec.ChainSpecs;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +61,98 @@ class StepSimulationTest {
     pipeline.settle();
 
     assertThat(pipeline.workers.topicsWithLag()).isEmpty();
+  }
+
+  static LongStream fewerSeeds() {
+    return LongStream.range(0, RUNS / 4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("fewerSeeds")
+  void removedSortsWriteTheirBuffersOneAfterAnother(long seed) {
+    var sorts = sort("middle", "stages: [first]") + sort("again", "stages: [middle]");
+    start("sorts", seed, FIRST + sorts + stage("last", "inputs: {stages: [again]}"));
+    buffer("pipeline-custom_to_sort-middle");
+
+    edit(FIRST + stage("last", "inputs: {stages: [first]}"));
+    pipeline.runUntil("the flag of the first sort", () -> chainOf("middle").drains());
+    assertThat(chainOf("first").timedOutputs()).containsExactly("pipeline-custom_to_sort-middle");
+    pipeline.runUntil("the end of the sorts", () -> pipeline.deployedVersions().size() == 2);
+    pipeline.settle();
+
+    assertThat(pipeline.workers.topicsWithLag()).isEmpty();
+    assertThat(pipeline.workers.topicsWithBufferedRecords()).isEmpty();
+    assertThat(entriesOf("first")).containsEntry(TimeChain.ENTRY, "");
+  }
+
+  @ParameterizedTest
+  @MethodSource("fewerSeeds")
+  void removedSortOfABusySourceWritesItsBuffer(long seed) {
+    start(
+        "source", seed, sort("first", "topics: [in]") + stage("last", "inputs: {stages: [first]}"));
+    buffer("in");
+
+    edit(stage("last", "inputs: {topics: [other]}"));
+    pipeline.runUntil(
+        "the end of the sort",
+        () -> {
+          pipeline.workers.produce("in");
+          return pipeline.deployedVersions().size() == 1;
+        });
+    pipeline.settle();
+
+    assertThat(pipeline.workers.topicsWithLag()).containsExactly("in");
+    assertThat(pipeline.workers.topicsWithBufferedRecords()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("fewerSeeds")
+  void sortFollowsADeletedWriterUntilItsTopicHasEnded(long seed) {
+    var last = stage("last", "inputs: {stages: [middle]}");
+    start("writer", seed, FIRST + sort("middle", "stages: [first]") + last);
+    buffer("pipeline-custom_to_sort-middle");
+
+    edit(sort("middle", "topics: [other]") + last);
+    pipeline.runUntil(
+        "the end of the drain", () -> chainOf("middle").inputs().equals(List.of("other")));
+    pipeline.settle();
+
+    assertThat(pipeline.workers.topicsWithLag()).isEmpty();
+    assertThat(pipeline.workers.topicsWithBufferedRecords()).isEmpty();
+  }
+
+  @Test
+  void sortBehindAnExistingTopicRestartsNoWorker() {
+    var writer = stage("first", "inputs: {topics: [in]}, outputs: {topics: [out]}");
+    var beside = stage("last", "inputs: {topics: [out]}");
+    start("added", 0, writer + beside);
+    var versions = pipeline.deployedVersions();
+    var entries = entriesOf("last");
+    assertThat(entriesOf("first")).doesNotContainKey(TimeChain.ENTRY);
+
+    edit(writer + beside + sort("middle", "topics: [out]"));
+    pipeline.runUntil("the sort", () -> pipeline.deployedVersions().size() == 3);
+
+    assertThat(pipeline.deployedVersions()).containsAll(versions);
+    assertThat(chainOf("first").timedOutputs()).containsExactly("out");
+    assertThat(entriesOf("last")).isEqualTo(entries);
+  }
+
+  private void buffer(String topic) {
+    IntStream.range(0, 4).forEach(_ -> pipeline.workers.produce(topic));
+    pipeline.runUntil("the buffer", () -> pipeline.workers.topicsWithLag().isEmpty());
+  }
+
+  private Map<String, String> entriesOf(String stage) {
+    return pipeline.stored().rolloutEntriesOf(stage);
+  }
+
+  private TimeChain chainOf(String stage) {
+    return TimeChain.parse(entriesOf(stage).getOrDefault(TimeChain.ENTRY, "")).orElseThrow();
+  }
+
+  private static String sort(String name, String inputs) {
+    return "  - %s\n".formatted(ChainSpecs.sort(name, "replicas: 1, inputs: {" + inputs + "}"));
   }
 
   @ParameterizedTest
@@ -114,6 +211,27 @@ class StepSimulationTest {
 
     secret.create();
     pipeline.runUntil("the rollback", () -> pipeline.deployedVersions().equals(proven));
+  }
+
+  @Test
+  void errorThatAlsoStopsTheEarlierSpecIsReportedAndSupervisionContinues() {
+    start("unreadable", 0, FIRST);
+    var withoutSpec =
+        new DeploymentBuilder(api.deployment(name + "-first"))
+            .withSpec(null)
+            .editMetadata()
+            .withName(name + "-removed")
+            .endMetadata()
+            .build();
+
+    pipeline.reconcileWithCached(withoutSpec);
+
+    assertThat(pipeline.state().outcome().applyResult().rejected())
+        .singleElement()
+        .asString()
+        .contains("unexpected NullPointerException");
+    assertThat(pipeline.state().pipeline()).isPresent();
+    assertThat(pipeline.state().plans()).containsKey("first");
   }
 
   @Test
@@ -179,7 +297,7 @@ class StepSimulationTest {
   /** Skips the checks that would ask Kafka. */
   private void confirmGroups(String suffix) {
     var groups =
-        Stream.of("first", "middle", "last")
+        Stream.of("first", "middle", "again", "last")
             .map(stage -> Incarnation.consumerGroup(MockApiServer.NAMESPACE, name, stage) + suffix)
             .collect(Collectors.joining(","));
     api.edit(

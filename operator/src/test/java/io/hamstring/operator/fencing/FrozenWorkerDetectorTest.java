@@ -8,13 +8,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.report.WorkerProblem;
+import io.hamstring.contract.report.WorkerReport;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
+import io.hamstring.operator.telemetry.ChainReports;
+import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.ReportParts;
+import io.hamstring.operator.telemetry.StageObservations;
 import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.WorkerPod.ContainerPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
@@ -27,6 +32,9 @@ class FrozenWorkerDetectorTest {
 
   /** The snapshot from which the checks get their offsets, for the latest poll. */
   private UnaryOperator<StageSnapshot> coordinator = UnaryOperator.identity();
+
+  /** The event times that partitions 0 and 1 have published by a second; none outside a chain. */
+  private LongFunction<List<Long>> published = _ -> List.of();
 
   /** Polls and checks once a second, and returns the fenced workers with the time. */
   private List<String> watch(long from, long to, LongFunction<StageSnapshots> fleet) {
@@ -50,7 +58,16 @@ class FrozenWorkerDetectorTest {
           && witnesses.anyMatch(suspicion::isSupportedBy)) {
         var progress =
             StageSnapshots.progressIn(coordinator.apply(now), now.partitionsOf(suspicion.pod()));
-        detector.onCheck(now, suspicion, progress).ifPresent(fenced::add);
+        var times = new HashMap<Partition, Long>();
+        published
+            .apply(Duration.between(StageObservations.T0, now.at()).toSeconds())
+            .forEach(time -> times.put(new Partition("in", times.size()), time));
+        detector
+            .onCheck(
+                now,
+                suspicion,
+                new GroupProgress(progress.assignments(), progress.offsets(), times))
+            .ifPresent(fenced::add);
       } else {
         detector.onInconclusiveCheck(now, suspicion);
       }
@@ -122,6 +139,63 @@ class FrozenWorkerDetectorTest {
   void idleWorkerIsFencedOnlyAfterRecordsHaveWaited() {
     assertThat(watch(1, 30, s -> oneFrozen(s).offsets(0, 5, s < 20 ? 5 : 6)))
         .containsExactly("23 dns-0 FROZEN");
+  }
+
+  private static LongFunction<StageSnapshots> frozenInChain(WorkerReport last, long lag) {
+    return second -> at(second).frozen(0, last).offsets(0, 5, 5 + lag).healthy(1, 1);
+  }
+
+  @Test
+  void workerOfAPacedPartitionIsFencedOnlyWhenTheOthersHaveCaughtUp() {
+    published = second -> List.of(20L, second);
+
+    assertThat(watch(1, 40, frozenInChain(ChainReports.paced(report(0), 0), 100)))
+        .containsExactly("23 dns-0 FROZEN");
+  }
+
+  @Test
+  void partitionThatWasPacedAfterTheLastReportIsNoEvidence() {
+    published = _ -> List.of(20L, 10L);
+
+    assertThat(watch(1, 100, frozenInChain(ChainReports.paced(report(0)), 100))).isEmpty();
+  }
+
+  @Test
+  void sortIsNotPacedByItsOtherPartitions() {
+    published = _ -> List.of(20L, 10L);
+
+    assertThat(watch(1, 30, frozenInChain(ChainReports.buffering(report(0), false), 100)))
+        .containsExactly("5 dns-0 FROZEN");
+  }
+
+  @Test
+  void workerWithoutLagIsFencedIfItHoldsTimeBack() {
+    published = second -> List.of(0L, second);
+
+    assertThat(watch(1, 30, frozenInChain(ChainReports.buffering(report(0), false), 0)))
+        .containsExactly("5 dns-0 FROZEN");
+  }
+
+  @Test
+  void sortWithoutLagIsFencedIfItsRecordsAreDue() {
+    published = _ -> List.of(7L, 7L);
+
+    assertThat(watch(1, 30, frozenInChain(ChainReports.buffering(report(0), true), 0)))
+        .containsExactly("5 dns-0 FROZEN");
+  }
+
+  @Test
+  void sortThatWaitsForAnUpstreamStageIsLeftAlone() {
+    published = _ -> List.of(7L, 7L);
+
+    assertThat(watch(1, 100, frozenInChain(ChainReports.buffering(report(0), false), 0))).isEmpty();
+  }
+
+  @Test
+  void workerThatPublishesItsTimeIsCutOffOnlyFromTheOperator() {
+    published = second -> List.of(second, second + 1);
+
+    assertThat(watch(1, 100, frozenInChain(ChainReports.buffering(report(0), true), 0))).isEmpty();
   }
 
   @Test

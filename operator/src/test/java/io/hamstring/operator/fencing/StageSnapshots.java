@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -243,7 +244,8 @@ final class StageSnapshots {
                       var offsets = observation.partitions().get(partition);
                       return new GroupProgress.Offsets(
                           offsets.committed().value(), offsets.lastStable().value());
-                    })));
+                    })),
+        Map.of());
   }
 
   StageSnapshot build() {

@@ -168,6 +168,39 @@ class TopicDefaultsTest {
             brokers);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {timestamp: /at} | {}                  | -1 | RetentionUnlimited
+          {timestamp: /at} | {retention.ms: '9'} | 9  | ''
+          {key: /id}       | {}                  |    | ''
+          """)
+  void eventsWithTheTimestampOfAFieldAreKeptUnlessTheSpecSetsALimit(
+      String stageConfig, String topicConfig, String retention, String reasons) {
+    retentionOfInput = "1000";
+    var spec =
+        """
+        kafka: {bootstrapServers: 'kafka:9092', topics: {replicationFactor: 1, config: %s}}
+        stages:
+          - {name: a, type: repartition, inputs: {topics: [in]}, outputs: {topics: [out]}, config: %s}
+        """
+            .formatted(topicConfig, stageConfig);
+    var missing = new TopicFailure(Operation.DESCRIBE, new UnknownTopicOrPartitionException());
+
+    new TopicProvisioner(admin(), warnings::add, new HashSet<>())
+        .provision(
+            TestSpecs.resolve(spec).pipeline().orElseThrow().topics(),
+            Map.of(),
+            new HashMap<>(Map.of("out", missing)),
+            brokers);
+
+    assertThat(configs.get("out").get(RETENTION)).isEqualTo(retention);
+    assertThat(String.join(" ", warnings.stream().map(TopicWarning::reason).toList()))
+        .isEqualTo(reasons);
+  }
+
   @Test
   void specTakesPrecedence() {
     inputReplicas = 3;
@@ -226,7 +259,8 @@ class TopicDefaultsTest {
             RequiredTopic.Growth.ALLOWED,
             inputs,
             inputs,
-            /* holdsDeadLetters= */ false);
+            /* holdsDeadLetters= */ false,
+            false);
     var nodes = IntStream.range(0, inputReplicas).mapToObj(id -> new Node(id, "", 0)).toList();
     var input =
         new TopicDescription(

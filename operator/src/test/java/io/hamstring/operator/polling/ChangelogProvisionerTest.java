@@ -12,6 +12,7 @@ import io.hamstring.operator.kafka.ChangelogProvisioner;
 import io.hamstring.operator.kafka.ChangelogSettingsCheck;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.kafka.TestClusterResults;
 import io.hamstring.operator.kafka.TopicProvisioner;
 import io.hamstring.operator.kafka.TopicProvisioner.TopicFailure;
@@ -116,7 +117,8 @@ class ChangelogProvisionerTest {
                         span,
                         false,
                         Set.of())),
-                Set.of()));
+                Set.of(),
+                SortedTopics.NONE));
     var admin =
         (Admin)
             Proxy.newProxyInstance(

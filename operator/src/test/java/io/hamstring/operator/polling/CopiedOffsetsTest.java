@@ -7,6 +7,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.ChangelogProvisioner;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.polling.TelemetryPoller.PollListener;
 import io.hamstring.operator.telemetry.KafkaContent;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -43,7 +44,8 @@ class CopiedOffsetsTest implements PollListener {
                       SPAN,
                       false,
                       Set.of())),
-              Set.of()));
+              Set.of(),
+              SortedTopics.NONE));
 
   private final TelemetryStore store = new TelemetryStore();
   private final List<String> events = new ArrayList<>();

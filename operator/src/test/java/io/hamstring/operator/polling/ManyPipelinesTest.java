@@ -8,6 +8,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -68,7 +69,8 @@ class ManyPipelinesTest {
             Duration.ZERO,
             List.of(),
             List.of(stage),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
     return key;
   }
 

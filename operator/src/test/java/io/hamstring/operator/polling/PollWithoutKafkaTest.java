@@ -8,6 +8,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.polling.TelemetryPoller.PollListener;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -52,7 +53,8 @@ class PollWithoutKafkaTest {
                 Duration.ofMinutes(10),
                 false,
                 Set.of())),
-        Set.of());
+        Set.of(),
+        SortedTopics.NONE);
   }
 
   private static TelemetryPoller watch(
@@ -164,7 +166,8 @@ class PollWithoutKafkaTest {
                       Duration.ofMinutes(10),
                       false,
                       Set.of())),
-              Set.of()));
+              Set.of(),
+              SortedTopics.NONE));
       poller.watch(good);
 
       await().atMost(Duration.ofSeconds(20)).until(() -> store.of(STAGE).isPresent());

@@ -10,6 +10,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.RequiredTopics;
 import io.hamstring.operator.spec.TestSpecs;
@@ -128,7 +129,8 @@ class ReplicationFactorTest {
                       Duration.ofMinutes(10),
                       false,
                       Set.of())),
-              Set.of()));
+              Set.of(),
+              SortedTopics.NONE));
 
       var topics =
           patiently.until(

@@ -11,6 +11,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.RequiredTopics;
 import io.hamstring.operator.telemetry.PipelineKey;
@@ -103,7 +104,8 @@ class SharedClusterTest {
                     Duration.ofMinutes(10),
                     true,
                     exclusive)),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
   }
 
   private void eventually(String name, Consumer<StageObservation> assertion) {

@@ -12,6 +12,7 @@ import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PartitionIncrease;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.polling.TelemetryPoller.PollListener;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.spec.RequiredTopic;
@@ -150,7 +151,8 @@ class TelemetryPollerTest {
                 Duration.ofMinutes(10),
                 false,
                 Set.of())),
-        Set.of());
+        Set.of(),
+        SortedTopics.NONE);
   }
 
   @Test
@@ -224,7 +226,8 @@ class TelemetryPollerTest {
             Duration.ZERO,
             List.of(RequiredTopics.of("made", 4, (short) 1, Map.of())),
             larger.stages(),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
     seen("made", window -> window.latest().partitions().size() == 4);
     assertThat(grown).containsExactly("made PartitionIncrease[topic=made, from=2, to=4]");
     telemetryPoller.watch(
@@ -444,7 +447,8 @@ class TelemetryPollerTest {
         Duration.ZERO,
         List.of(topics),
         plain.stages(),
-        Set.of());
+        Set.of(),
+        SortedTopics.NONE);
   }
 
   private static void create(String topic, Map<String, String> config) throws Exception {
@@ -579,7 +583,8 @@ class TelemetryPollerTest {
             plain.transactionTimeout(),
             plain.managedTopics(),
             plain.stages(),
-            Set.of("by-time", "by-size", "compacted", "endless", "misspelled")));
+            Set.of("by-time", "by-size", "compacted", "endless", "misspelled"),
+            SortedTopics.NONE));
 
     await().atMost(PATIENCE).until(() -> warnings.size() >= 2);
     var announcedAt = Instant.now();
@@ -661,7 +666,8 @@ class TelemetryPollerTest {
                     Duration.ofMinutes(10),
                     true,
                     Set.of())),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
     var changelog = "g-changelog-orders";
     var patiently = await().atMost(PATIENCE).ignoreExceptions();
 
@@ -692,7 +698,8 @@ class TelemetryPollerTest {
             Duration.ZERO,
             List.of(RequiredTopics.of(input, 4, (short) 1, Map.of(), growth, List.of())),
             counter.stages(),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
   }
 
   @Test

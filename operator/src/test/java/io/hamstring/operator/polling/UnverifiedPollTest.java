@@ -10,6 +10,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.telemetry.GroupMembers;
 import io.hamstring.operator.telemetry.MaybeUnknownLong;
@@ -114,7 +115,8 @@ class UnverifiedPollTest {
             Duration.ZERO,
             List.of(),
             List.of(stage),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
   }
 
   private void eventually(Consumer<StageObservation> assertion) {

@@ -8,6 +8,7 @@ import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.runtime.NameIndex;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageKey;
@@ -108,7 +109,8 @@ class WrongListenerTest {
                     Duration.ofMinutes(10),
                     false,
                     Set.of())),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
     return stage;
   }
 

@@ -58,6 +58,48 @@ class FormatResolverTest {
     assertThat(stages.get(1).secretFiles()).isEmpty();
   }
 
+  private static SpecResolution resolveChain(String sortFormat) {
+    return TestSpecs.resolve(
+        """
+        kafka: {bootstrapServers: 'kafka:9092'}
+        schemaRegistry: %s
+        stages:
+          - name: bill
+            type: custom
+            processor: {className: a.B}
+            inputs: {topics: [orders]}
+            outputs: {schemas: [{topic: keyed, value: {version: 1}}]}
+          - {name: keyed, type: repartition, inputs: {stages: [bill], keyFormat: registry}}
+          - name: sorted
+            type: sort
+            inputs: {stages: [keyed], valueFormat: %s}
+            config: {lateness: 1s, late: forward}
+          - name: next
+            type: custom
+            processor: {className: a.C}
+            inputs: {stages: [sorted], valueFormat: registry}
+        """
+            .formatted(REGISTRY, sortFormat));
+  }
+
+  @Test
+  void encodedValuesPassThroughRepartitionAndSortAndDecodedKeysStayDecoded() {
+    var resolution = resolveChain("raw");
+
+    var repartition = resolution.pipeline().orElseThrow().stages().get(1).settings().stage();
+    assertThat(resolution.warnings()).isEmpty();
+    assertThat(repartition.formats().tableTopics())
+        .containsExactly("pipeline-repartition_to_sort-sorted");
+  }
+
+  @Test
+  void aSortStageHasNoFormats() {
+    assertThat(resolveChain("registry").problems())
+        .singleElement()
+        .asString()
+        .startsWith("spec.stages[2]: uses the schema registry, but a stage of type sort");
+  }
+
   @Test
   void theWorkerReadsWhatTheOperatorWritesAndAnOlderOneSeesAnUnknownType() {
     var settings = resolve(REGISTRY, SCHEMAS).pipeline().orElseThrow().stages().get(0).settings();

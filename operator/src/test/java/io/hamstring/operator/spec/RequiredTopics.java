@@ -23,6 +23,6 @@ public final class RequiredTopics {
       Growth growth,
       List<String> retentionSources) {
     return new RequiredTopic(
-        name, partitions, replicas, config, growth, retentionSources, List.of(), false);
+        name, partitions, replicas, config, growth, retentionSources, List.of(), false, false);
   }
 }

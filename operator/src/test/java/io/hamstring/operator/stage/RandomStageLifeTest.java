@@ -86,7 +86,7 @@ class RandomStageLifeTest {
 
   @Test
   void manualStatesTheCeiling() {
-    assertThat(Path.of("docs/rollouts.md"))
+    assertThat(Path.of("docs/trial-rules.md"))
         .content()
         .contains("at most " + OUTAGE_CEILING.toMinutes() + " minutes");
   }

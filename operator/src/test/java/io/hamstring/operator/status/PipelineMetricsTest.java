@@ -53,7 +53,8 @@ class PipelineMetricsTest {
             ScalingPlan.NONE,
             PipelineConditions.notObserved(),
             null,
-            RecentRollouts.NONE));
+            RecentRollouts.NONE,
+            ChainHistory.NONE));
   }
 
   private static String workers(String state, int count) {
@@ -142,7 +143,8 @@ class PipelineMetricsTest {
             ScalingPlan.NONE,
             conditions,
             null,
-            RecentRollouts.NONE));
+            RecentRollouts.NONE,
+            ChainHistory.NONE));
 
     var series =
         "hamstring_pipeline_problem{condition=\"%s\",namespace=\"security\",pipeline=\"dns\",reason=\"%s\",stage=\"%s\"} 1.0";
@@ -179,7 +181,8 @@ class PipelineMetricsTest {
             ScalingPlan.NONE,
             conditions,
             null,
-            RecentRollouts.NONE));
+            RecentRollouts.NONE,
+            ChainHistory.NONE));
 
     var name = "hamstring_stage_lookup_table_feeder_behind";
     var series = name + "{feeder=\"%s\",namespace=\"security\",pipeline=\"dns\",stage=\"%s\"} 1.0";

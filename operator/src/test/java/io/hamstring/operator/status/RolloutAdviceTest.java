@@ -79,7 +79,8 @@ class RolloutAdviceTest {
           ScalingPlan.NONE,
           PipelineConditions.notObserved(),
           null,
-          RecentRollouts.NONE.afterReconcile(1, plans, T0));
+          RecentRollouts.NONE.afterReconcile(1, plans, T0),
+          ChainHistory.NONE);
 
   /** Adjusts the report of the only worker of stage {@code b}. */
   private UnaryOperator<Report> worker = report -> report.owning(0);
@@ -119,7 +120,8 @@ class RolloutAdviceTest {
             ScalingPlan.NONE,
             state.conditions(),
             null,
-            state.rollouts().afterReconcile(generation, plans, T0));
+            state.rollouts().afterReconcile(generation, plans, T0),
+            ChainHistory.NONE);
     run(seconds);
     dropsRecords = true;
     run(50);

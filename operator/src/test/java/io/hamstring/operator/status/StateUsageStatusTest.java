@@ -204,7 +204,8 @@ class StateUsageStatusTest {
             ScalingPlan.NONE,
             PipelineConditions.notObserved(),
             new PipelineState.WrittenStatus(null, T0, 0),
-            RecentRollouts.NONE);
+            RecentRollouts.NONE,
+            ChainHistory.NONE);
     new PipelineMetrics(registry, () -> Map.of(key, state), store, Set::of);
     return new StatusBuilder(store).build(state, T0).stages.get(0);
   }

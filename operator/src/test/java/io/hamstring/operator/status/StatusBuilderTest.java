@@ -148,7 +148,8 @@ class StatusBuilderTest {
                 ScalingPlan.NONE,
                 conditions,
                 new WrittenStatus(null, Instant.EPOCH, 0),
-                RecentRollouts.NONE),
+                RecentRollouts.NONE,
+                ChainHistory.NONE),
             StageObservations.T0.plusSeconds(60));
   }
 
@@ -256,7 +257,7 @@ class StatusBuilderTest {
       stage.problems = null;
     }
     assertThat(PersistedState.asJson(status).toString())
-        .hasSizeLessThan(MAX_BYTES + MAX_SPEC_BYTES + 4_300);
+        .hasSizeLessThan(MAX_BYTES + MAX_SPEC_BYTES + 4_750);
     assertThat(status.memory.replaceFirst(",\"applied\":.*", "")).hasSizeLessThan(2_500);
   }
 }

@@ -361,7 +361,14 @@ class WaitingRecordsTest {
     var plans = Map.of("a", plan());
     var before =
         new PipelineState(
-            outcome, workers, plans, ScalingPlan.NONE, conditions, null, RecentRollouts.NONE);
+            outcome,
+            workers,
+            plans,
+            ScalingPlan.NONE,
+            conditions,
+            null,
+            RecentRollouts.NONE,
+            ChainHistory.NONE);
     conditions =
         evaluator
             .afterPoll(before, workers, plans, ScalingPlan.NONE, T0.plusSeconds(second))

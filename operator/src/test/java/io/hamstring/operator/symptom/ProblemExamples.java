@@ -5,17 +5,20 @@ import static io.hamstring.operator.telemetry.StageObservations.T0;
 
 import io.hamstring.contract.FailureKind;
 import io.hamstring.contract.ProcessorKind;
+import io.hamstring.contract.report.BlockedTimer;
 import io.hamstring.contract.report.OffsetJump;
 import io.hamstring.contract.report.ProblemCode;
 import io.hamstring.contract.report.SlowCalls;
 import io.hamstring.contract.report.SlowCalls.Limit;
 import io.hamstring.contract.report.SlowCalls.TimedOutCall;
 import io.hamstring.contract.report.StateReport;
+import io.hamstring.contract.report.TimeReport;
 import io.hamstring.contract.report.WorkerProblem;
 import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.desired.StagePhase;
+import io.hamstring.operator.status.SimulatedChain;
 import io.hamstring.operator.symptom.SymptomEvaluator.MonitoredStage;
 import io.hamstring.operator.telemetry.ClusterConnectivity;
 import io.hamstring.operator.telemetry.FencingStatus;
@@ -43,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -76,6 +80,7 @@ final class ProblemExamples {
     examples.retentionEnds();
     examples.lagGrows();
     examples.podsFail();
+    examples.timeStandsStill();
     return examples.found.stream()
         .filter(one -> one.status() == ConditionStatus.TRUE)
         .distinct()
@@ -88,7 +93,8 @@ final class ProblemExamples {
       see(caughtUp(0).cluster(new ClusterConnectivity(state, detail)));
     }
     for (var kind : TopicProblem.Kind.values()) {
-      see(caughtUp(0).topicProblem("in", kind, ERROR));
+      var detail = kind == TopicProblem.Kind.UNFIT_FOR_SORTING ? ADVICE : ERROR;
+      see(caughtUp(0).topicProblem("in", kind, detail));
     }
     see(caughtUp(0).unknown(1, MaybeUnknownLong.NO_ANSWER));
     see(caughtUp(0).unknown(1, MaybeUnknownLong.UNVERIFIED));
@@ -310,6 +316,38 @@ final class ProblemExamples {
         new StageWorkerStatus("detector", 2, 0, 0, StagePhase.RUNNING, null, "", false, List.of());
     Stream.of(workers, workers.withRolloutFailed(ADVICE), workers.withRolloutHalted(ERROR))
         .forEach(one -> found.add(WorkersSymptom.of(one, List.of(), T0)));
+  }
+
+  private void timeStandsStill() {
+    var added = new SimulatedChain.Input();
+    added.isOwned = false;
+    var full = PartitionWait.of(ProblemCode.STATE_MEMORY, 5, ERROR, T0);
+    Stream.<Consumer<SimulatedChain>>of(
+            chain -> chain.suspendFirstStage(true),
+            chain -> chain.first.publishesTime = false,
+            chain -> chain.first.inputs.add(added),
+            chain -> chain.first.input(0).holdsTime = true,
+            chain -> chain.first.input(0).isOwned = false,
+            chain -> chain.second.readFailure = ERROR,
+            chain -> chain.sort.input(0).wait = full.withCode(ProblemCode.SORT_BUFFER_FULL),
+            chain -> {
+              var timer = BlockedTimer.of(new byte[0], "unpaid", 5);
+              chain.second.input(0).timers = new TimeReport.Timers(1, 1, 0, timer);
+              chain.second.input(0).wait = PartitionWait.of(ProblemCode.TIMER_FAILED, 0, ERROR, T0);
+            },
+            chain -> chain.sort.lateRecords++,
+            chain -> {
+              chain.rejectLateRecords();
+              chain.sort.lateRecords++;
+            })
+        .forEach(
+            fault -> {
+              var chain = new SimulatedChain();
+              chain.run(60);
+              fault.accept(chain);
+              chain.run(90);
+              found.addAll(chain.problems(SymptomType.values()));
+            });
   }
 
   private static Report worker() {

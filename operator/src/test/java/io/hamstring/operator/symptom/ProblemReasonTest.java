@@ -117,7 +117,8 @@ class ProblemReasonTest {
             SymptomType.WORKERS_NOT_READY,
             SymptomType.INPUT_WITHOUT_OUTPUT,
             SymptomType.PARTITION_STALLED,
-            SymptomType.FALLING_BEHIND);
+            SymptomType.FALLING_BEHIND,
+            SymptomType.EVENT_TIME_STALLED);
 
     for (var reason : ProblemReason.values()) {
       assertThat(SymptomType.values())

@@ -51,12 +51,14 @@ class SymptomEvaluatorTest {
   void stageWithoutReportsIsUnknown() {
     stage.see(0, caughtUp(0).readyWorkerWithoutReport("w-0").worker(Report.of("w-1", 1).report()));
 
-    // Only Kafka can report these.
+    // Only Kafka can report these, or only a stage in a sorted chain can have them.
     var withoutWorkers =
         EnumSet.of(
             SymptomType.INPUT_WITHOUT_OUTPUT,
             SymptomType.PARTITION_STALLED,
             SymptomType.GHOST_MEMBER,
+            SymptomType.EVENT_TIME_STALLED,
+            SymptomType.LATE_RECORDS,
             SymptomType.FALLING_BEHIND);
     assertThat(stage.verdicts(0))
         .allSatisfy(

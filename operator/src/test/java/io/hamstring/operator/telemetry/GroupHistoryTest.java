@@ -67,6 +67,23 @@ class GroupHistoryTest {
   }
 
   @Test
+  void publishedTimesAtUnchangedOffsetsChangeNothingThatIsStored() {
+    see(withWorker(kafka.workerCommits(0, 400, "state=1:400:ab time=10000").polledAt(10)));
+    var stored = window.toPersistedWindow();
+
+    for (long second = 15; second <= 120; second += 5) {
+      var time = "time=" + second * 1000;
+      kafka.workerCommits(0, 400, "state=1:400:ab " + time).workerCommits(1, 200, time);
+      var history = see(withWorker(kafka.polledAt(second)));
+
+      assertThat(window.latest().origins().of(FIRST).time()).hasValue(second * 1000);
+      assertThat(window.toPersistedWindow()).isEqualTo(stored);
+      assertThat(history.loss()).isEmpty();
+      assertThat(history.obstacle()).isEmpty();
+    }
+  }
+
+  @Test
   void offsetsThatAToolHasSetAreTheOnesToRestore() {
     see(kafka.toolResets(0, 0).polledAt(100));
 

@@ -162,7 +162,7 @@ public final class StageObservations {
             true,
             0,
             0,
-            report.with(new ReportExtensions(null, null, null, slowCalls)),
+            report.with(new ReportExtensions(null, null, null, slowCalls, null)),
             at,
             null,
             false,

@@ -55,7 +55,7 @@ public final class StatefulWorkers {
         true,
         0,
         0,
-        report.with(new ReportExtensions(usage, null, null, null)),
+        report.with(new ReportExtensions(usage, null, null, null, null)),
         StageObservations.T0.plusSeconds(second),
         null,
         false,

@@ -42,7 +42,7 @@ public final class TableWorkers {
         lookup.isLoaded(),
         0,
         0,
-        report.with(new ReportExtensions(null, null, lookup, null)),
+        report.with(new ReportExtensions(null, null, lookup, null, null)),
         T0,
         null,
         false,

@@ -1,7 +1,9 @@
 package io.hamstring.operator.fencing.runtime;
 
+import io.hamstring.contract.offsets.TimeMark;
 import io.hamstring.operator.fencing.GroupProgress;
 import io.hamstring.operator.fencing.GroupProgress.Offsets;
+import io.hamstring.operator.kafka.VerifiedReader;
 import io.hamstring.operator.telemetry.Partition;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,10 +30,7 @@ record GroupProgressReader(Admin admin, int timeoutMs) {
   CompletionStage<GroupProgress> read(String group, Set<Partition> partitions) {
     var latest =
         partitions.stream()
-            .collect(
-                Collectors.toMap(
-                    partition -> new TopicPartition(partition.topic(), partition.number()),
-                    _ -> OffsetSpec.latest()));
+            .collect(Collectors.toMap(VerifiedReader::toKafka, _ -> OffsetSpec.latest()));
     var ends =
         admin.listOffsets(
             latest, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED).timeoutMs(timeoutMs));
@@ -41,14 +40,33 @@ record GroupProgressReader(Admin admin, int timeoutMs) {
     var members =
         admin.describeConsumerGroups(
             Set.of(group), new DescribeConsumerGroupsOptions().timeoutMs(timeoutMs));
+    var commits = committed.partitionsToOffsetAndMetadata().toCompletionStage();
+    var assignments =
+        members
+            .describedGroups()
+            .get(group)
+            .toCompletionStage()
+            .thenApply(GroupProgressReader::assignments);
     return ends.all()
         .toCompletionStage()
-        .thenCombine(
-            committed.partitionsToOffsetAndMetadata().toCompletionStage(),
-            GroupProgressReader::offsets)
-        .thenCombine(
-            members.describedGroups().get(group).toCompletionStage(),
-            (offsets, description) -> new GroupProgress(assignments(description), offsets));
+        .thenCompose(
+            found ->
+                commits.thenCombine(
+                    assignments,
+                    (marks, assigned) ->
+                        new GroupProgress(assigned, offsets(found, marks), times(marks))));
+  }
+
+  private static Map<Partition, Long> times(Map<TopicPartition, OffsetAndMetadata> committed) {
+    var times = new HashMap<Partition, Long>();
+    committed.forEach(
+        (partition, commit) -> {
+          if (commit != null) {
+            TimeMark.in(commit.metadata())
+                .ifPresent(time -> times.put(VerifiedReader.fromKafka(partition), time));
+          }
+        });
+    return times;
   }
 
   private static Map<Partition, Offsets> offsets(
@@ -59,7 +77,7 @@ record GroupProgressReader(Admin admin, int timeoutMs) {
         (partition, end) -> {
           var commit = committed.get(partition);
           offsets.put(
-              partitionOf(partition),
+              VerifiedReader.fromKafka(partition),
               new Offsets(commit == null ? -1 : commit.offset(), end.offset()));
         });
     return offsets;
@@ -70,14 +88,10 @@ record GroupProgressReader(Admin admin, int timeoutMs) {
     for (var member : group.members()) {
       var partitions =
           member.assignment().topicPartitions().stream()
-              .map(GroupProgressReader::partitionOf)
+              .map(VerifiedReader::fromKafka)
               .collect(Collectors.toSet());
       member.groupInstanceId().ifPresent(id -> assignments.put(id, partitions));
     }
     return assignments;
-  }
-
-  private static Partition partitionOf(TopicPartition partition) {
-    return new Partition(partition.topic(), partition.partition());
   }
 }

@@ -1,38 +1,62 @@
 package io.hamstring.operator.stage.runtime;
 
 import io.hamstring.operator.spec.Pipeline;
-import io.hamstring.operator.telemetry.ObservationWindow;
+import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.SortedChains;
+import io.hamstring.operator.spec.TopicFlow;
 import io.hamstring.operator.telemetry.Partition;
-import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The progress of draining the topics that an edit has removed from a pipeline. They are drained
- * when no outdated pod is left and two later polls find them empty, with the same end offsets. The
- * first of these polls can have begun while an outdated pod was writing, but the second cannot.
+ * The progress of draining the topics that an edit has removed from a pipeline. The drain is done
+ * when no outdated pod is left, the topics are empty, and no sort buffers records from them.
  *
- * @param checkedUntil only polls that end after this time count; null while pods may be outdated
- * @param ends the end offsets in the last poll that counted; null unless the topics were empty
+ * <p>A sorted chain also has to know when a single topic has {@linkplain #ended ended}, because a
+ * removed sort writes its buffer only then.
  */
-public record Drain(
-    Set<FormerTopic> topics, Instant checkedUntil, Map<Partition, Long> ends, boolean isDone) {
+public final class Drain {
 
-  public static final Drain NONE = new Drain(Set.of(), null, null, true);
+  public static final Drain NONE = new Drain(Set.of(), DrainCheck.PASSED, Map.of());
+
+  private final Set<FormerTopic> topics;
+  private final DrainCheck all;
+  private final Map<FormerTopic, DrainCheck> inChains;
 
   /** A topic that a stage only reads until no record waits there. */
   public record FormerTopic(String stage, String topic) {}
+
+  private Drain(Set<FormerTopic> topics, DrainCheck all, Map<FormerTopic, DrainCheck> inChains) {
+    this.topics = topics;
+    this.all = all;
+    this.inChains = inChains;
+  }
+
+  public Set<FormerTopic> topics() {
+    return topics;
+  }
+
+  public boolean isDone() {
+    return all.hasPassed();
+  }
+
+  /** The topics of sorted chains from which their stage has nothing more to read. */
+  public Set<FormerTopic> ended() {
+    return inChains.keySet().stream()
+        .filter(former -> inChains.get(former).hasPassed())
+        .collect(Collectors.toSet());
+  }
 
   /** This drain if it covers the {@code former} topics of a spec, otherwise a new one. */
   Drain continuedFor(Set<FormerTopic> former) {
     if (former.isEmpty()) {
       return NONE;
     }
-    var covers = isDone ? topics.containsAll(former) : topics.equals(former);
-    return covers ? this : new Drain(Set.copyOf(former), null, null, false);
+    var covers = isDone() ? topics.containsAll(former) : topics.equals(former);
+    return covers ? this : new Drain(Set.copyOf(former), DrainCheck.START, Map.of());
   }
 
   /**
@@ -42,48 +66,59 @@ public record Drain(
    *     the snapshot was taken, because only then are the pods of the previous spec outdated.
    */
   public Drain after(PipelineSnapshot snapshot, Pipeline applied) {
-    if (isDone) {
+    if (isDone()) {
       return this;
+    }
+    var readers = new DrainingReaders(snapshot, applied);
+    var checks = new HashMap<FormerTopic, DrainCheck>();
+    for (var former : topics) {
+      if (snapshot.configMapOf(former.stage()).timeChain().takesPart()) {
+        checks.put(former, checkOf(former, readers));
+      }
     }
     // A pod that an edit replaces may still write to a former topic.
-    if (snapshot.objects().hasOutdatedPods(applied)) {
-      return new Drain(topics, null, null, false);
-    }
-    if (checkedUntil == null) {
-      return new Drain(topics, snapshot.now(), null, false);
-    }
-    var polls =
-        topics.stream()
-            .map(former -> snapshot.windowOf(former.stage()))
-            .map(window -> window.map(polled -> polled.latest().at()).orElse(Instant.MIN))
-            .toList();
-    if (!Collections.min(polls).isAfter(checkedUntil)) {
-      return this;
-    }
-    var seen = endsIfEmpty(snapshot).orElse(null);
-    return new Drain(topics, Collections.max(polls), seen, seen != null && seen.equals(ends));
+    var next =
+        snapshot.objects().hasOutdatedPods(applied)
+            ? DrainCheck.START
+            : all.after(snapshot, topics, () -> endsIfAllDelivered(readers));
+    return new Drain(topics, next, Map.copyOf(checks));
   }
 
-  /** The end offsets of all topics; empty if a record waits or the lag is unknown. */
-  private Optional<Map<Partition, Long>> endsIfEmpty(PipelineSnapshot snapshot) {
+  private DrainCheck checkOf(FormerTopic former, DrainingReaders readers) {
+    var snapshot = readers.snapshot();
+    var before = inChains.getOrDefault(former, DrainCheck.START);
+    // As for any removed stage, unread records stay in a source topic.
+    if (before.hasPassed()
+        || snapshot.configMapOf(former.stage()).timeChain().sources().contains(former.topic())) {
+      return DrainCheck.PASSED;
+    }
+    var isStillWritten =
+        snapshot.objects().hasOutdatedWriter(readers.applied(), former.topic())
+            || new TopicFlow(readers.applied().stages())
+                .writersOf(former.topic()).stream()
+                    .anyMatch(writer -> writer.isDraining() && !hasFinished(writer, readers));
+    return isStillWritten
+        ? DrainCheck.START
+        : before.after(snapshot, Set.of(former), () -> readers.endsIfEmpty(former));
+  }
+
+  private boolean hasFinished(PipelineStage removed, DrainingReaders readers) {
+    return removed.inputTopics().stream()
+        .map(topic -> new FormerTopic(removed.name(), topic))
+        .allMatch(
+            input ->
+                ended().contains(input)
+                    && (!SortedChains.isSort(removed) || readers.hasEmptyBuffer(input)));
+  }
+
+  private Optional<Map<Partition, Long>> endsIfAllDelivered(DrainingReaders readers) {
     var found = new HashMap<Partition, Long>();
     for (var former : topics) {
-      var latest = snapshot.windowOf(former.stage()).map(ObservationWindow::latest).orElseThrow();
-      var partitions =
-          latest.partitions().keySet().stream()
-              .filter(partition -> partition.topic().equals(former.topic()))
-              .toList();
-      if (partitions.isEmpty()) {
+      var ends = readers.endsIfDelivered(former);
+      if (ends.isEmpty()) {
         return Optional.empty();
       }
-      for (var partition : partitions) {
-        var offsets = latest.partitions().get(partition);
-        if (latest.lagOf(partition).toOptional().orElse(1) > 0
-            || offsets.blockedByTransaction().toOptional().orElse(1) > 0) {
-          return Optional.empty();
-        }
-        found.put(partition, offsets.logEnd().value());
-      }
+      found.putAll(ends.get());
     }
     return Optional.of(Map.copyOf(found));
   }

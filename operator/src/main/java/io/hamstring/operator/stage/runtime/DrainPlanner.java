@@ -7,6 +7,7 @@ import io.hamstring.operator.spec.DropRecordsEntry;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.spec.SortedChains;
 import io.hamstring.operator.stage.runtime.Drain.FormerTopic;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,10 +123,17 @@ public final class DrainPlanner {
         .toList();
   }
 
-  /** The topics between the stages that a stage has read, and that its group no longer reads. */
+  /**
+   * The topics between the stages that a stage has read, and that its group no longer reads. For a
+   * removed sort, a source topic counts too, because it buffers records that it has committed.
+   */
   private static List<FormerTopic> formerTopics(
       Pipeline pipeline, PipelineStage stage, Optional<Deployment> live) {
-    return Stream.of(annotationOf(live, TOPICS).split(","))
+    var topics =
+        stage.isDraining() && SortedChains.isSort(stage)
+            ? stage.inputTopics()
+            : List.of(annotationOf(live, TOPICS).split(","));
+    return topics.stream()
         .filter(topic -> !topic.isEmpty() && !isRead(pipeline, stage.group(), topic))
         .map(topic -> new FormerTopic(stage.name(), topic))
         .toList();

@@ -16,8 +16,10 @@ import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.StageObservation;
 import io.hamstring.operator.telemetry.StagePod;
 import io.hamstring.operator.telemetry.TelemetryConfig;
+import io.hamstring.operator.telemetry.TimeReports;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -114,11 +116,13 @@ record LiveStageReader(TelemetryConfig config) {
               var report =
                   Optional.ofNullable(worker.report())
                       .filter(_ -> worker.hasFreshReport(now, maxAge));
+              var paced = new TimeReports(List.of(worker)).paced();
               var withLag =
                   report.stream()
                       .flatMap(fresh -> fresh.partitions().stream())
                       .map(Partition::of)
                       .filter(owned -> seen.lagOf(owned).toOptional().orElse(0) > 0)
+                      .filter(owned -> !paced.contains(owned))
                       .map(Partition::toString)
                       .findFirst();
               var hasAnswered = report.isPresent() && worker.hasNewReport();

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.contract.settings.Feeder;
+import io.hamstring.contract.settings.TimeChain;
 import io.hamstring.operator.desired.DesiredResources;
 import io.hamstring.operator.desired.Replicas;
 import io.hamstring.operator.desired.WorkerImage;
@@ -30,6 +31,7 @@ import io.hamstring.operator.stage.StagePlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -64,15 +66,18 @@ public record PipelineApplier(
       HamstringPipeline owner,
       PipelineObjects snapshot,
       List<HasMetadata> desired,
-      List<PlannedStage> stages) {
+      List<PlannedStage> stages,
+      Drain drain) {
+    var chains = timeChains(snapshot, stages, drain);
     var objects = new ArrayList<HasMetadata>();
     for (var object : desired) {
       objects.addAll(
           object instanceof Deployment deployment
-              ? objectsOf(owner, deployment, stages)
+              ? objectsOf(owner, deployment, stages, chains)
               : List.of(object));
     }
-    stages.forEach(planned -> configMapWhileDraining(planned, stages).ifPresent(objects::add));
+    stages.forEach(
+        planned -> configMapWhileDraining(planned, stages, chains).ifPresent(objects::add));
     var kept = namesToKeep(stages);
     return resourceApplier.apply(
         owner,
@@ -91,12 +96,14 @@ public record PipelineApplier(
       HamstringPipeline owner,
       PipelineObjects snapshot,
       List<HasMetadata> desired,
-      List<PlannedStage> stages) {
+      List<PlannedStage> stages,
+      Drain drain) {
+    var chains = timeChains(snapshot, stages, drain);
     var existing = stages.stream().filter(planned -> planned.live().isPresent()).toList();
     var objects = new ArrayList<HasMetadata>();
     for (var object : desired) {
       if (object instanceof Deployment deployment) {
-        objects.addAll(objectsOf(owner, deployment, existing));
+        objects.addAll(objectsOf(owner, deployment, existing, chains));
       }
     }
     return resourceApplier.applyWithoutDeleting(
@@ -142,7 +149,10 @@ public record PipelineApplier(
    * ConfigMap comes first, so that a new worker knows that it is on trial.
    */
   private List<HasMetadata> objectsOf(
-      HamstringPipeline owner, Deployment desired, List<PlannedStage> stages) {
+      HamstringPipeline owner,
+      Deployment desired,
+      List<PlannedStage> stages,
+      Map<String, TimeChain> chains) {
     var objects = new ArrayList<HasMetadata>();
     for (var planned : stages) {
       if (planned.stage().objectName().equals(desired.getMetadata().getName())) {
@@ -150,7 +160,10 @@ public record PipelineApplier(
         var token = reportTokens.of(stage, owner.getMetadata().getUid(), planned.rolloutEntries());
         var stored =
             RolloutConfigMap.of(
-                planned.plan(), planned.fallback(), token, feedersOf(planned, stages));
+                    planned.plan(), planned.fallback(), token, feedersOf(planned, stages))
+                .with(
+                    chains.getOrDefault(planned.stage().name(), TimeChain.NONE),
+                    new RolloutConfigMap(planned.rolloutEntries()));
         objects.add(configMap(desired, planned, stored));
         if (planned.template().isPresent()) {
           objects.add(deployment(desired, planned, stored.fallbackHash()));
@@ -158,6 +171,15 @@ public record PipelineApplier(
       }
     }
     return objects;
+  }
+
+  private static Map<String, TimeChain> timeChains(
+      PipelineObjects snapshot, List<PlannedStage> stages, Drain drain) {
+    return new TimeChainEntries(
+            stages.stream().map(PlannedStage::stage).toList(),
+            stage -> new RolloutConfigMap(snapshot.rolloutEntriesOf(stage)).timeChain(),
+            drain)
+        .byStage();
   }
 
   private static List<Feeder> feedersOf(PlannedStage planned, List<PlannedStage> stages) {
@@ -169,20 +191,21 @@ public record PipelineApplier(
   }
 
   /**
-   * The rollout ConfigMap of a draining stage, if its feeders have changed. Otherwise, the stage
-   * could wait forever for a feeder that was removed too.
+   * The rollout ConfigMap of a draining stage, if its feeders or its chain have changed. Otherwise,
+   * the stage could wait forever for a feeder that was removed too.
    */
   private static Optional<ConfigMap> configMapWhileDraining(
-      PlannedStage planned, List<PlannedStage> stages) {
+      PlannedStage planned, List<PlannedStage> stages, Map<String, TimeChain> chains) {
     if (!planned.stage().isDraining()) {
       return Optional.empty();
     }
     var stored = new RolloutConfigMap(planned.rolloutEntries());
     var feeders = feedersOf(planned, stages);
+    var chain = chains.getOrDefault(planned.stage().name(), TimeChain.NONE);
     return planned
         .live()
-        .filter(_ -> !feeders.equals(stored.feeders()))
-        .map(live -> configMap(live.object(), planned, stored.with(feeders)));
+        .filter(_ -> !feeders.equals(stored.feeders()) || !chain.equals(stored.timeChain()))
+        .map(live -> configMap(live.object(), planned, stored.with(feeders).with(chain, stored)));
   }
 
   private static ConfigMap configMap(

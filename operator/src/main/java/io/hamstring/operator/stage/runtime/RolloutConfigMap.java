@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.RolloutState;
 import io.hamstring.contract.settings.Feeder;
+import io.hamstring.contract.settings.TimeChain;
 import io.hamstring.operator.resources.WorkerPodCache;
 import io.hamstring.operator.spec.ContentHash;
 import io.hamstring.operator.stage.RolloutHistory;
@@ -89,6 +90,23 @@ record RolloutConfigMap(Map<String, String> entries) {
   RolloutConfigMap with(List<Feeder> feeders) {
     var changed = new TreeMap<>(entries);
     changed.put(Feeder.ENTRY, Feeder.format(feeders));
+    return new RolloutConfigMap(changed);
+  }
+
+  /** The stage's part in a sorted chain, as the workers have been given it. */
+  TimeChain timeChain() {
+    return TimeChain.parse(entries.getOrDefault(TimeChain.ENTRY, "")).orElse(TimeChain.NONE);
+  }
+
+  /**
+   * Adds the stage's part in a sorted chain. A stage that has never had one gets no entry, and one
+   * that has left its chain keeps an empty entry, which its running workers notice.
+   */
+  RolloutConfigMap with(TimeChain chain, RolloutConfigMap before) {
+    var changed = new TreeMap<>(entries);
+    if (chain.takesPart() || before.entries.containsKey(TimeChain.ENTRY)) {
+      changed.put(TimeChain.ENTRY, chain.format());
+    }
     return new RolloutConfigMap(changed);
   }
 

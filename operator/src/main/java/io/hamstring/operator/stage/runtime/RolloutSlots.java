@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Limits how many stages of all pipelines roll out at a time, because starting workers take CPU
@@ -33,7 +33,7 @@ public final class RolloutSlots {
 
   private final Table<PipelineKey, StageKey, Slot> slots = HashBasedTable.create();
   // The slots that count toward the limit, ordered by their last progress, the oldest first.
-  private final Map<StageKey, Slot> active = new LinkedHashMap<>();
+  private final SequencedMap<StageKey, Slot> active = new LinkedHashMap<>();
   private final Multiset<PipelineKey> stageCounts = HashMultiset.create();
 
   public synchronized void setStageCount(PipelineKey pipeline, int stages) {
@@ -55,8 +55,7 @@ public final class RolloutSlots {
 
   private void put(StageKey stage, Slot slot) {
     slots.put(stage.pipeline(), stage, slot);
-    active.remove(stage);
-    active.put(stage, slot);
+    active.putLast(stage, slot);
   }
 
   private static boolean isActive(Slot slot, Instant now) {

@@ -5,9 +5,11 @@ import io.hamstring.contract.report.WorkerReport.PartitionWait;
 import io.hamstring.contract.report.WorkerReport.WaitReason;
 import io.hamstring.contract.report.WorkerRole;
 import io.hamstring.operator.condition.ReportedCondition;
+import io.hamstring.operator.condition.SummaryNames;
 import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.runtime.ErrorBoundary;
 import io.hamstring.operator.spec.PipelineStage;
+import io.hamstring.operator.status.ChainHistory;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.statuspage.PipelineView;
 import io.hamstring.operator.statuspage.PipelineView.Health;
@@ -22,7 +24,9 @@ import io.hamstring.operator.telemetry.Partition;
 import io.hamstring.operator.telemetry.PipelineKey;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TelemetryStore;
+import io.hamstring.operator.telemetry.TimeReports;
 import io.hamstring.operator.telemetry.WorkerObservation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,8 +84,17 @@ public record PipelineViews(
         state.workers().stream().mapToInt(StageWorkerStatus::ready).sum(),
         state.workers().stream().mapToInt(StageWorkerStatus::wanted).sum(),
         problems,
+        progress(state),
         withStages ? stages(pipeline, state) : List.of(),
         withStages ? takeovers.apply(pipeline) : List.of());
+  }
+
+  private static PipelineView.Progress progress(PipelineState state) {
+    return Optional.ofNullable(state.conditions().conditions().get(SummaryNames.PROGRESSING))
+        .map(ReportedCondition::observed)
+        .filter(condition -> condition.status() == ConditionStatus.TRUE)
+        .map(condition -> new PipelineView.Progress(condition.reason(), condition.message()))
+        .orElse(null);
   }
 
   /** What prevents the operator from applying the spec, then the problems of the stages. */
@@ -166,13 +179,21 @@ public record PipelineViews(
     var stages = new ArrayList<PipelineView.Stage>();
     for (int i = 0; i < state.workers().size(); i++) {
       var stage = state.pipeline().orElseThrow().stages().get(i);
-      stages.add(stage(stage, state.workers().get(i), telemetryStore.of(key.stage(stage.name()))));
+      stages.add(
+          stage(
+              stage,
+              state.workers().get(i),
+              telemetryStore.of(key.stage(stage.name())),
+              state.chains().memberOf(stage.name())));
     }
     return stages;
   }
 
   private static PipelineView.Stage stage(
-      PipelineStage stage, StageWorkerStatus workers, Optional<ObservationWindow> window) {
+      PipelineStage stage,
+      StageWorkerStatus workers,
+      Optional<ObservationWindow> window,
+      Optional<ChainHistory.Member> member) {
     var latest = window.map(ObservationWindow::latest);
     return new PipelineView.Stage(
         stage.name(),
@@ -201,7 +222,15 @@ public record PipelineViews(
                         recovery.cause() == null ? "UNKNOWN" : recovery.cause().name(),
                         recovery.startedAt(),
                         recovery.duration() == null ? null : recovery.duration().toMillis()))
-            .toList());
+            .toList(),
+        member.map(PipelineViews::eventTime).orElse(null));
+  }
+
+  private static PipelineView.EventTime eventTime(ChainHistory.Member member) {
+    return new PipelineView.EventTime(
+        member.delay().map(Duration::toMillis).orElse(null),
+        member.lateRecords().stream().boxed().findAny().orElse(null),
+        member.timers().orElse(null));
   }
 
   private static Long known(MaybeUnknownLong number) {
@@ -213,15 +242,13 @@ public record PipelineViews(
    * markers and aborted records. The sum is incomplete while a worker does not respond.
    */
   private static List<PipelineView.Sample> history(ObservationWindow window) {
-    var isCounted =
-        window.latest().workers().stream().noneMatch(one -> state(one) == WorkerState.SILENT);
     return window.samples().stream()
         .map(
             sample ->
                 new PipelineView.Sample(
                     sample.at(),
                     known(sample.lag()),
-                    isCounted ? sample.counters().recordsIn() : null))
+                    sample.isCounted() ? sample.counters().recordsIn() : null))
         .toList();
   }
 
@@ -249,6 +276,7 @@ public record PipelineViews(
         }
       }
     }
+    var paced = TimeReports.in(window.latest()).paced();
     return window.latest().partitions().keySet().stream()
         .map(
             partition -> {
@@ -264,7 +292,7 @@ public record PipelineViews(
                       .map(one -> one.report().waiting())
                       .map(PartitionWait::reason)
                       .map(WaitReason::name)
-                      .orElse(null));
+                      .orElse(paced.contains(partition) ? "SLOWER_PARTITIONS" : null));
             })
         .toList();
   }

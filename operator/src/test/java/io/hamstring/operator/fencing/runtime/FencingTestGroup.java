@@ -12,6 +12,7 @@ import io.hamstring.operator.fencing.runtime.FencingController.FencingListener;
 import io.hamstring.operator.kafka.KafkaCluster;
 import io.hamstring.operator.kafka.PipelinePollConfig;
 import io.hamstring.operator.kafka.PipelinePollConfig.StagePollConfig;
+import io.hamstring.operator.kafka.SortedTopics;
 import io.hamstring.operator.polling.TelemetryPoller;
 import io.hamstring.operator.resources.PodLookup;
 import io.hamstring.operator.runtime.NameIndex;
@@ -207,7 +208,8 @@ final class FencingTestGroup implements AutoCloseable {
                     Duration.ofMinutes(10),
                     false,
                     Set.of())),
-            Set.of()));
+            Set.of(),
+            SortedTopics.NONE));
   }
 
   StageKey key() {

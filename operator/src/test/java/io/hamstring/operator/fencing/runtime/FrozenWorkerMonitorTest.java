@@ -95,7 +95,8 @@ class FrozenWorkerMonitorTest implements FrozenWorkerMonitor.Stages {
         ? CompletableFuture.completedStage(
             new GroupProgress(
                 Map.of(SUSPECT.instanceId(), partitions),
-                Map.of(partitions.iterator().next(), new Offsets(5, 9))))
+                Map.of(partitions.iterator().next(), new Offsets(5, 9)),
+                Map.of()))
         : CompletableFuture.failedStage(new TimeoutException());
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hamstring.contract.report.FailedRecord;
 import io.hamstring.contract.report.ReportExtensions;
 import io.hamstring.operator.spec.Mappers;
+import io.hamstring.operator.telemetry.ChainReports;
 import io.hamstring.operator.telemetry.ContainerEnd;
 import io.hamstring.operator.telemetry.LiveStage;
 import io.hamstring.operator.telemetry.ObservationWindow;
@@ -31,6 +32,17 @@ class LiveStageReaderTest {
 
     assertThat(LiveStageReader.kafka(window)).isEqualTo(new LiveStage.Kafka(true, 5000, 5));
     assertThat(window.counters().poisonRecords()).as("alerts count both").isEqualTo(55);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,", "1, in-0"})
+  void lagOfAPacedPartitionHaltsNoRollout(int paced, String withLag) {
+    var report = ChainReports.paced(Report.of("new", 1).owning(0).idle(), paced);
+    var seen = StageObservations.at(0).partition(0, 5, 9).worker(report).build();
+
+    var poll = LiveStageReader.poll(seen, "new", SPAN, StageObservations.T0).orElseThrow();
+
+    assertThat(poll.partitionWithLag().orElse(null)).isEqualTo(withLag);
   }
 
   @Test

@@ -43,6 +43,7 @@ final class ExamplePipelines implements StatusPageServer.Source {
                     view.readyWorkers(),
                     view.wantedWorkers(),
                     view.problems(),
+                    view.progress(),
                     List.of(),
                     List.of()))
         .toList();
@@ -101,6 +102,7 @@ final class ExamplePipelines implements StatusPageServer.Source {
             8,
             8,
             problems,
+            null,
             stages,
             List.of(takeover)));
     return this;
@@ -122,7 +124,8 @@ final class ExamplePipelines implements StatusPageServer.Source {
     var problems = List.of(problem("enrich", "ProcessorUnavailable", "", 5, false));
     views.put(
         new PipelineKey("security", name),
-        new PipelineView("security", name, Health.DEGRADED, 0L, 3, 3, problems, stages, List.of()));
+        new PipelineView(
+            "security", name, Health.DEGRADED, 0L, 3, 3, problems, null, stages, List.of()));
   }
 
   /** Two inputs and two branches, in an order that crosses their edges. A worker is recovering. */
@@ -142,7 +145,8 @@ final class ExamplePipelines implements StatusPageServer.Source {
             stage("refund", List.of("refunds"), List.of(toLedger), "invalid-refunds", List.of()));
     views.put(
         new PipelineKey("security", name),
-        new PipelineView("security", name, Health.HEALTHY, 0L, 4, 4, List.of(), stages, List.of()));
+        new PipelineView(
+            "security", name, Health.HEALTHY, 0L, 4, 4, List.of(), null, stages, List.of()));
   }
 
   /** One stage with a long name and no ready worker. Two of its workers have just died. */
@@ -175,10 +179,12 @@ final class ExamplePipelines implements StatusPageServer.Source {
                 lastMinute,
                 List.of(new Worker(stage + "-5c77d8b6f4-x9vzq", WorkerState.STARTING, 3)),
                 List.of(new Partition("orders", 0, 0L, null, null, null, null)),
-                List.of()));
+                List.of(),
+                null));
     views.put(
         new PipelineKey("security", name),
-        new PipelineView("security", name, Health.FAILING, 0L, 0, 4, problems, stages, takeovers));
+        new PipelineView(
+            "security", name, Health.FAILING, 0L, 0, 4, problems, null, stages, takeovers));
   }
 
   private Stage stage(String name, List<String> inputs, List<String> outputs) {
@@ -205,7 +211,8 @@ final class ExamplePipelines implements StatusPageServer.Source {
         history(0, 0),
         List.of(new Worker(name, WorkerState.ACTIVE, 0)),
         List.of(partition),
-        recoveries);
+        recoveries,
+        null);
   }
 
   private static String topic(int stage) {
@@ -258,7 +265,8 @@ final class ExamplePipelines implements StatusPageServer.Source {
                         isStopped || isHeld && number == 3 ? problem.get().since() : null,
                         isHeld && number == 3 ? "UNSTABLE_OFFSET" : null))
             .toList(),
-        List.of());
+        List.of(),
+        null);
   }
 
   /** A small peak after the death of the detector's worker, and a growing lag at the end. */

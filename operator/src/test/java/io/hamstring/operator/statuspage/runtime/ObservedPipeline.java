@@ -16,6 +16,7 @@ import io.hamstring.operator.fencing.FencingCause;
 import io.hamstring.operator.fencing.FencingTask;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.TestSpecs;
+import io.hamstring.operator.status.ChainHistory;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.PipelineState.ReconcileOutcome;
 import io.hamstring.operator.status.RecentRollouts;
@@ -134,6 +135,13 @@ final class ObservedPipeline {
     var outcome = new ReconcileOutcome(resource, null, pipeline, null, null, null, null, null);
     state =
         new PipelineState(
-            outcome, workers, Map.of(), ScalingPlan.NONE, conditions, null, RecentRollouts.NONE);
+            outcome,
+            workers,
+            Map.of(),
+            ScalingPlan.NONE,
+            conditions,
+            null,
+            RecentRollouts.NONE,
+            ChainHistory.NONE);
   }
 }

@@ -10,6 +10,7 @@ import io.hamstring.operator.condition.PipelineObservation;
 import io.hamstring.operator.condition.ReconcileBlocker;
 import io.hamstring.operator.condition.WorkersSymptom;
 import io.hamstring.operator.desired.StagePhase;
+import io.hamstring.operator.status.ChainHistory;
 import io.hamstring.operator.status.PipelineState;
 import io.hamstring.operator.status.RecentRollouts;
 import io.hamstring.operator.statuspage.PipelineView;
@@ -20,6 +21,7 @@ import io.hamstring.operator.symptom.ObservedCondition;
 import io.hamstring.operator.symptom.ProblemReason;
 import io.hamstring.operator.symptom.SymptomType;
 import io.hamstring.operator.telemetry.PipelineKey;
+import io.hamstring.operator.telemetry.StageObservations.Report;
 import io.hamstring.operator.telemetry.StageWorkerStatus;
 import io.hamstring.operator.telemetry.TelemetryStore;
 import io.hamstring.operator.telemetry.TimeScale;
@@ -103,6 +105,26 @@ class PipelineViewsTest {
     assertThat(view.problems()).isEmpty();
   }
 
+  /** The counters of that poll are too low, so a rate that starts there would be too high. */
+  @Test
+  void onlyThePollThatAWorkerMissedHasNoCount() {
+    var pipeline = new ObservedPipeline();
+    for (int poll = 0; poll < 3; poll++) {
+      var observation = pipeline.observation(60 - 20 * poll).partition(0, 5, 5);
+      pipeline.poll(
+          "in",
+          poll == 1
+              ? observation.readyWorkerWithoutReport("a")
+              : observation.worker(Report.of("a", 1).recordsIn(200L * poll).report()));
+    }
+
+    var view = pipeline.views().details(new PipelineKey("security", "dns")).orElseThrow();
+
+    assertThat(view.stages().getFirst().history())
+        .extracting(PipelineView.Sample::processed)
+        .containsExactly(0L, null, 400L);
+  }
+
   private PipelineView observe(int seconds, StageWorkerStatus... stages) {
     var workers = List.of(stages);
     for (var end = now.plusSeconds(seconds); now.isBefore(end); now = now.plusSeconds(5)) {
@@ -128,7 +150,14 @@ class PipelineViewsTest {
     }
     var state =
         new PipelineState(
-            null, workers, Map.of(), ScalingPlan.NONE, conditions, null, RecentRollouts.NONE);
+            null,
+            workers,
+            Map.of(),
+            ScalingPlan.NONE,
+            conditions,
+            null,
+            RecentRollouts.NONE,
+            ChainHistory.NONE);
     var states = Map.of(new PipelineKey("shop", "orders"), state);
     return new PipelineViews(() -> states, new TelemetryStore(), key -> List.of())
         .summaries()

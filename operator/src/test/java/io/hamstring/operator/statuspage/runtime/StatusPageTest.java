@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hamstring.contract.report.TimeReport;
 import io.hamstring.operator.desired.StagePhase;
 import io.hamstring.operator.runtime.OperatorHttpServer;
+import io.hamstring.operator.status.SimulatedChain;
 import io.hamstring.operator.statuspage.PipelineView.Health;
 import io.hamstring.operator.statuspage.PipelineView.Problem;
 import io.hamstring.operator.symptom.ObservedCondition;
@@ -69,7 +71,8 @@ class StatusPageTest {
 
   private final ExamplePipelines pipelines = new ExamplePipelines();
   private volatile StatusPageServer.Source source = pipelines;
-  private final OperatorHttpServer server = StatusPageServer.start(0, () -> Optional.of(source));
+  private final OperatorHttpServer server =
+      StatusPageServer.start(0, () -> Optional.ofNullable(source));
 
   @BeforeAll
   static void startBrowser() throws Exception {
@@ -432,6 +435,29 @@ class StatusPageTest {
   }
 
   @Test
+  void aSortedChainShowsItsDelaysAndLateRecords() throws Exception {
+    var chain = SimulatedChain.running();
+    chain.first.publishesTime = false;
+    chain.sort.lateRecords = 1200;
+    chain.run(20);
+    source =
+        new PipelineViews(() -> Map.of(chain.key(), chain.state()), chain.store(), _ -> List.of());
+
+    open(chain.key().namespace() + "/" + chain.key().name(), "Event time behind by");
+    takeScreenshots("event-time");
+
+    assertThat(texts(".event-time td"))
+        .containsExactly("first", "Unknown", "", "second", "21 s", "", "sorted", "51 s", "1,200");
+
+    chain.second.inputs.forEach(input -> input.timers = new TimeReport.Timers(700, 2, 0, null));
+    chain.run(5);
+    awaitText("Pending timers");
+    assertThat(texts(".event-time td"))
+        .startsWith("first", "Unknown", "", "", "", "second", "26 s", "", "1,400", "4", "sorted");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
   void ratesExcludeTransactionMarkers() throws Exception {
     var pipeline = observed();
     for (int second = 0; second <= 60; second += 5) {
@@ -449,7 +475,8 @@ class StatusPageTest {
 
     pipeline.poll(
         "in", pipeline.observation(-5).partition(0, 650, 900).readyWorkerWithoutReport("a"));
-    awaitText("logserver");
+    await()
+        .untilAsserted(() -> assertThat(texts(".card .soft")).containsExactly("Unknown", "10/s"));
   }
 
   @Test
@@ -512,6 +539,109 @@ class StatusPageTest {
         .singleElement()
         .asString()
         .contains(since);
+  }
+
+  @Test
+  void detailPanelStaysOnItsStageWhileTheLagMoves() throws Exception {
+    var pipeline = observed();
+    pipeline.poll("in", pipeline.observation(10).partition(0, 0, 7));
+    pipeline.poll("collect", pipeline.observation(10).partition(0, 0, 0));
+    open("security/dns", "as a table");
+
+    pipeline.poll("in", pipeline.observation(5).partition(0, 7, 7));
+    pipeline.poll("collect", pipeline.observation(5).partition(0, 0, 9));
+    awaitTwoUpdates();
+
+    assertThat(texts(".figure dd")).startsWith("9");
+    assertThat(texts(".stage h2")).containsExactly("in");
+  }
+
+  @Test
+  void lastStateStaysWhileTheOperatorStops() throws Exception {
+    pipelines.healthy("dns");
+    open("security/dns", "Healthy");
+
+    source = null;
+    awaitTwoUpdates();
+
+    assertThat(browser.text())
+        .contains("This data is stale", "dga-detector", "Unknown")
+        .doesNotContain("Healthy", "There is no pipeline");
+    source = pipelines;
+    awaitText("Healthy");
+  }
+
+  @Test
+  void titleOfABackgroundTabShowsANewProblem() throws Exception {
+    pipelines.healthy("dns");
+    open("", "1 pipeline, no problems");
+    browser.evaluate("Object.defineProperty(document, 'hidden', { value: true }).title");
+
+    pipelines.sick("mail", Health.FAILING, pipelines.problem("alerter", "DataLoss", "", 5, true));
+
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(
+            () -> assertThat(browser.evaluate("document.title")).isEqualTo("(1) Pipelines"));
+  }
+
+  @Test
+  void filterMatchesWhatARowShows() throws Exception {
+    var missing = pipelines.problem("dns-in", "TopicMissing", "orders is gone; fix it", 5, true);
+    pipelines.healthy("dns").sick("mail", Health.FAILING, missing);
+    open("", "1 of 2 pipelines");
+
+    for (var text : List.of("dns-in", "Topic missing", "dns-in: topic", "TopicMissing", "gone ")) {
+      browser.evaluate(
+          "Object.assign(document.querySelector('input'), { value: '%s' }).dispatchEvent(new Event('input'))"
+              .formatted(text));
+      assertThat(texts(".pipelines a")).as(text).containsExactly("mail");
+    }
+  }
+
+  @Test
+  void rolloutInProgressIsShown() throws Exception {
+    var pipeline = observed();
+    var rolling = new StageWorkerStatus("in", 1, 1, 0, StagePhase.ROLLING_OUT, null, "");
+    pipeline.evaluate(5, rolling, Map.of());
+
+    open("security/dns", "as a table");
+    assertThat(browser.text()).contains("Rollout in progress", "in: 1/1 workers ready");
+    open("", "1 pipeline");
+    assertThat(browser.text()).contains("Rollout in progress");
+
+    pipeline.evaluate(1, ObservedPipeline.running("in", 1), Map.of());
+    awaitTwoUpdates();
+    assertThat(browser.text()).doesNotContain("Rollout in progress");
+  }
+
+  @Test
+  void eventsNameAWorkerThatIsGone() throws Exception {
+    var pipeline = observed();
+    var first = Report.of("old-pod", 1).owning(0, pipeline.time(50)).report();
+    pipeline.poll("in", pipeline.observation(40).partition(0, 5, 5).worker(first));
+    pipeline.exit("old-pod", 35, true);
+    var second = Report.of("new-pod", 1).owning(0, pipeline.time(34)).report();
+    pipeline.poll("in", pipeline.observation(30).partition(0, 5, 5).worker(second));
+
+    open("security/dns/in", "took over");
+
+    assertThat(texts(".events li"))
+        .singleElement()
+        .asString()
+        .contains("old-pod stopped as planned");
+  }
+
+  @Test
+  void malformedAddressShowsTheList() throws Exception {
+    pipelines.healthy("dns");
+
+    for (var route : List.of("security/%E0%A4", "security", "security/a%2Fb")) {
+      open("security/dns", "as a table");
+      browser.evaluate("location.hash = '#/%s'".formatted(route));
+      awaitTwoUpdates();
+      assertThat(browser.text()).as(route).contains("1 pipeline, no problems", "Live");
+    }
   }
 
   @Test
