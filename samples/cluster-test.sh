@@ -189,12 +189,11 @@ shell_blocks() {
     copy { print substr($0, indent) > (file copy) }' "$root/$1"
 }
 
-shell_blocks operator/docs/quick-start.md '^## Steps$' "$work/step-"
-number=0
-for command in mvnw 'helm install' samples/kafka.yaml 'kubectl wait' 'send detections' 'show alerts'; do
-  number=$((number + 1))
-  grep -q "$command" "$work/step-$number" 2>/dev/null ||
-    refuse "step $number of operator/docs/quick-start.md has no '$command'; this script has to follow the new steps"
+shell_blocks operator/docs/images.md '^## Push to a registry$' "$work/step-build"
+shell_blocks operator/docs/quick-start.md '^## [125][.] ' "$work/step-"
+for step in build1:mvnw '1:helm install' 2:samples/kafka.yaml '3:send detections' '4:show alerts'; do
+  grep -q "${step#*:}" "$work/step-${step%%:*}" 2>/dev/null ||
+    refuse "the manual no longer has '${step#*:}' in the expected step; this script has to follow the new steps"
 done
 
 # They run in a copy of the files that they name. Its pipelines are changed as a user would change them: for another Kafka, for
@@ -231,7 +230,7 @@ run_operations() {
   kubectl wait --for=condition=Ready hpl/minimal "--timeout=$((60 * patience))s"
 }
 
-# readme_step NUMBER FOLDER: runs the commands of a step as they stand, but for the value of REGISTRY.
+# readme_step BLOCK FOLDER: runs a block of commands as it stands, but for the value of REGISTRY.
 readme_step() {
   grep -v '^export REGISTRY=' "$work/step-$1" >"$work/commands"
   (cd "$2" && PATH=$work/bin:$PATH REGISTRY=$registry bash -euo pipefail "$work/commands") >>"$log" 2>&1
@@ -448,7 +447,7 @@ source "$root/samples/cluster-test/release-upgrade.sh"
 
 if $build; then
   echo "Building the images and pushing them to $registry ..."
-  readme_step 1 "$root" || give_up "the images are built and pushed (quick start, step 1)"
+  readme_step build1 "$root" || give_up "the images are built and pushed"
 fi
 
 # The commands of the quick start use the current namespace, so the test needs a KUBECONFIG of its own.
@@ -465,8 +464,8 @@ for space in "$operator_namespace" "$namespace"; do
 done
 
 began=$SECONDS
-readme_step 2 "$work" || give_up "the operator is installed (quick start, step 2)"
-check_time "the operator is installed and ready (quick start, step 2)" $((SECONDS - began)) 120
+readme_step 1 "$work" || give_up "the operator is installed (quick start, step 1)"
+check_time "the operator is installed and ready (quick start, step 1)" $((SECONDS - began)) 120
 check "helm test" helm test hamstring --namespace "$operator_namespace"
 [ -n "$previous" ] || check "the CRD can be applied again" apply_crd
 check "the status page answers" status_page_answers
@@ -474,17 +473,19 @@ steady=$(operator_state)
 
 began=$SECONDS
 if [ -z "$bootstrap" ]; then
-  readme_step 3 "$work" || give_up "a Kafka broker runs (quick start, step 3)"
+  readme_step 2 "$work" || give_up "a Kafka broker runs (quick start, step 2)"
 else
   run_program check '' check "--bootstrap=$bootstrap"
   finish_program check 60 >>"$log" 2>&1 || give_up "$bootstrap answers, and has no topics that the test would use"
 fi
-readme_step 4 "$work" || give_up "the smallest pipeline is Ready (quick start, step 4)"
-check_time "the smallest pipeline is Ready, with its Kafka (steps 3 and 4)" $((SECONDS - began)) 180
+# The quick start's own pipeline requires a password, which --bootstrap and the programs of this test do not have.
+kubectl apply -f "$work/samples/minimal-pipeline.yaml" >>"$log" 2>&1 || give_up "the smallest pipeline is applied"
+is_ready minimal 180 >>"$log" 2>&1 || give_up "the smallest pipeline is Ready"
+check_time "the smallest pipeline is Ready, with its Kafka" $((SECONDS - began)) 180
 if [ -z "$bootstrap" ]; then
-  readme_step 5 "$work" || give_up "sample records are sent (quick start, step 5)"
-  readme_step 6 "$work" || give_up "their results are shown (quick start, step 6)"
-  check "each sample record has one result (quick start, steps 5 and 6)" test "$(grep -c '"sample-[123]"' "$log")" = 3
+  readme_step 3 "$work" || give_up "sample records are sent (quick start, step 5)"
+  readme_step 4 "$work" || give_up "their results are shown (quick start, step 5)"
+  check "each sample record has one result (quick start, step 5)" test "$(grep -c '"sample-[123]"' "$log")" = 3
 fi
 
 if takes_part operations; then

@@ -31,6 +31,7 @@ command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 25 or new
 
 modules="$module crds operator operator/convert operator/cli worker-image/contract worker-image/stage-api worker-image/recovery worker-image/broker worker-image/kafka
   worker-image/stage-support worker-image/dns-traffic worker-image/dns-stages worker-image/clickhouse-sink worker-image/jdbc
+  worker-image/time-stages
   worker-image/aws-login worker-image/formats worker-image/worker"
 
 up_to_date() {

@@ -90,6 +90,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>*.md</include>
+        <include>changelog/**</include>
         <include>operator/docs/**</include>
         <include>crds/docs/**</include>
         <include>helm/**</include>

@@ -1,6 +1,7 @@
 """An HTTP server that connects a Hamstring worker to your stage function.
 
-The function is invoked once per record or once per batch. To upgrade this file, copy it from a new project:
+The function is invoked once per record or once per batch, and an optional second function once per timer. To upgrade
+this file, copy it from a new project:
   hamstring new DIR --language python
 """
 
@@ -9,6 +10,7 @@ from __future__ import annotations
 import contextvars
 import csv
 import errno
+import heapq
 import http.client
 import inspect
 import json
@@ -29,14 +31,14 @@ from binascii import a2b_base64, b2a_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 from contextlib import ContextDecorator, contextmanager, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import Decimal, getcontext, setcontext
 from functools import lru_cache, partial
 from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
-from typing import Any, NoReturn, Optional, Union
+from typing import Any, NoReturn, Optional, TypeVar, Union
 from urllib.parse import quote, unquote, urlsplit
 
 TextOrBytes = Union[str, bytes, None]
@@ -129,8 +131,28 @@ class Record:
             raise Rejected(f"the value is not text: {_unicode_error(invalid)}; use record.value_bytes") from None
 
 
+@dataclass
+class Timer:
+    """A timer that has fired. See Output.set_timer."""
+
+    key: str | bytes  # text if it is UTF-8, otherwise bytes
+    name: str
+    time: int  # milliseconds since the Unix epoch; the default timestamp of the timer's outputs
+    state_bytes: bytes | None = None  # the key's current state, from the latest set_state
+    unique_id: str = ""  # idempotency key for external calls; stable across retries
+    state: Any = field(init=False)  # state_bytes, decoded like Record.value
+
+    def __post_init__(self) -> None:
+        self.state = _decode(self.state_bytes)
+
+    @property
+    def exact_state(self) -> Any:
+        """The state with a Decimal in place of each float."""
+        return _decode(self.state_bytes, _PARSE_EXACTLY)
+
+
 class Output:
-    """Collects the results for one input record. If nothing is sent, the record is dropped.
+    """Collects the results for one input record or timer. If nothing is sent, the record is dropped.
 
     An Output is valid only until the stage function returns. If it is used later, the result is lost and an error is
     logged on the first occurrence. RuntimeError is also raised, unless the calling thread is inside another invocation
@@ -143,6 +165,7 @@ class Output:
         self._has_topics = has_topics
         self._sent: list[tuple[str | None, TextOrBytes, bytes | None, int | None, int | None, Sequence[Header]]] = []
         self._state: tuple[bytes | None, str | None, float] | None = None  # value, TTL string, TTL in milliseconds
+        self._timers: dict[str, int | None] = {}  # the new time per name, or None to cancel the timer
         self._has_succeeded = False  # whether the function has returned without a failure or a rejection
         self._pid = _pid
 
@@ -191,8 +214,29 @@ class Output:
         if self._has_succeeded or self._pid != _pid:
             self._report_loss("change the state")
 
+    def set_timer(self, name: str, time: int | datetime) -> None:
+        """Sets a timer for the record's key, and replaces the key's timer with the same name.
+
+        The time is either milliseconds since the Unix epoch or a timezone-aware datetime. The timer fires after all
+        records with an earlier timestamp, and before all others. A timer for the past fires next.
+        """
+        self._change_timer(name, _millis(time, "the timer's time"))
+
+    def cancel_timer(self, name: str) -> None:
+        """Cancels the timer with this name for the record's key, if there is one."""
+        self._change_timer(name, None)
+
+    def _change_timer(self, name: str, millis: int | None) -> None:
+        if not isinstance(name, str):
+            raise TypeError(f"the name of a timer must be str, but is {type(name).__name__}")
+        if self._source is not None and self._source.key is None:
+            raise ValueError("a record without a key can have no timer; reject it, or give it a key upstream")
+        self._timers[name.encode().decode()] = millis  # refuses surrogates
+        if self._has_succeeded or self._pid != _pid:
+            self._report_loss("change a timer")
+
     def reject(self, reason: str) -> None:
-        """Sends the input record to the dead-letter topic, and discards its outputs and state update."""
+        """Sends the input record to the dead-letter topic, and discards its outputs, state update and timer changes."""
         self.rejection = reason
         if self._has_succeeded or self._pid != _pid:
             self._report_loss("reject a record")
@@ -252,6 +296,22 @@ class Output:
         return {"value": _decode(value), **({} if time_to_live is None else {"timeToLive": time_to_live})}
 
 
+class _TimerOutput(Output):
+    """Collects the results for one timer."""
+
+    def __init__(self, timer: Timer, has_topics: bool = True) -> None:
+        super().__init__(None, has_topics)
+        self._fired_at = timer.time
+
+    def _change_timer(self, name: str, millis: int | None) -> None:
+        if millis is not None and millis <= self._fired_at:
+            raise ValueError("a timer that on_timer sets must be later than timer.time, or it could fire forever")
+        super()._change_timer(name, millis)
+
+    def reject(self, reason: str) -> None:
+        raise Rejected(reason)
+
+
 class LookupTable:
     """The latest value per key of a topic. Readable only while the stage function runs.
 
@@ -297,23 +357,79 @@ def _missing_table(name: str) -> _WrongSetting:
 
 
 class _RowCache(dict[TextOrBytes, Optional[bytes]]):
-    """The rows that were read since a table had this version. It starts over when it is full."""
+    """The rows that were read from a table, each at least as new as the cache's version. It starts over when full.
+
+    Only changes require the lock. A row can be cached under both forms of its key, str and bytes.
+    """
 
     def __init__(self, version: str, read: Callable[[bytes], bytes | None], max_bytes: int) -> None:
-        self.version = version
+        self._version = version
         self._read = read
         self._max_bytes = max_bytes
         self._bytes = 0
+        self._lock = threading.Lock()
+        self._reading: dict[str | bytes, object] = {}  # a ticket per running read, which a change revokes
+        self._started = self._finished = 0  # the numbers of the latest updates
 
     def __missing__(self, key: str | bytes) -> bytes | None:
-        value = self._read(key.encode() if isinstance(key, str) else key)
-        size = sys.getsizeof(key) + sys.getsizeof(value) + _CACHE_ENTRY_BYTES
+        ticket = self._reading.setdefault(key, object())
+        try:
+            value = self._read(key.encode() if isinstance(key, str) else key)
+            with self._lock:
+                if self._reading.get(key) is ticket:  # otherwise, the row may have changed during the read
+                    self._drop(key)
+                    self._add(key, value)
+            return value
+        finally:
+            self._reading.pop(key, None)
+
+    def catch_up(self, version: str, read_changes: Callable[[str], Any]) -> None:
+        """Returns once no cached row is older than the version of a request that has just arrived."""
+        if version == self._version:
+            return
+        started = self._started
+        with self._lock:
+            if self._finished > started:  # an update that started after the request arrived includes its version
+                return
+            self._started += 1
+            changes = read_changes(self._version)
+            if changes is None:
+                self._reading.clear()
+                self._start_over()
+                self._version = version
+            else:
+                for row in changes["rows"]:
+                    self._change(row)
+                self._version = changes["version"]
+            self._finished = self._started
+
+    def _change(self, row: dict[str, Any]) -> None:
+        data = a2b_base64(row["keyBase64"])
+        for key in (data, _text_if_possible(data)):
+            self._reading.pop(key, None)
+            if self._drop(key) and "valueBase64" in row:
+                self._add(key, None if row["valueBase64"] is None else a2b_base64(row["valueBase64"]))
+
+    def _add(self, key: str | bytes, value: bytes | None) -> None:
+        size = _cached_size(key, value)
+        if self._bytes + size > self._max_bytes:
+            self._start_over()
         self._bytes += size
-        if self._bytes > self._max_bytes:
-            self.clear()
-            self._bytes = size
         self[key] = value
-        return value
+
+    def _drop(self, key: str | bytes) -> bool:
+        is_cached = key in self
+        if is_cached:
+            self._bytes -= _cached_size(key, self.pop(key))
+        return is_cached
+
+    def _start_over(self) -> None:
+        self.clear()
+        self._bytes = 0
+
+
+def _cached_size(key: str | bytes, value: bytes | None) -> int:
+    return sys.getsizeof(key) + sys.getsizeof(value) + _CACHE_ENTRY_BYTES
 
 
 class _RowReader(threading.local):
@@ -327,10 +443,21 @@ class _RowReader(threading.local):
         self._connection = http.client.HTTPConnection(address.netloc, timeout=_ROW_TIMEOUT_SECONDS)
 
     def __call__(self, key: bytes) -> bytes | None:
+        return self._post(self._path, key)
+
+    def changes(self, url: str | None, version: str) -> Any:
+        """Returns the worker's list of the rows that have changed after a version, or None if they are unknown."""
+        try:
+            body = None if url is None else self._post(urlsplit(url).path, version.encode())
+        except Unavailable:
+            return None
+        return None if body is None else json.loads(body)
+
+    def _post(self, path: str, body: bytes) -> bytes | None:
         problem = ""
         for _ in range(2):  # the worker may have closed an idle connection
             try:
-                self._connection.request("POST", self._path, key)
+                self._connection.request("POST", path, body)
                 response = self._connection.getresponse()
                 value = response.read()
                 if response.status in (200, 204):
@@ -353,19 +480,22 @@ class _Tables:
         self._tables: dict[str, LookupTable] = {}
         self._readers: dict[str, _RowReader] = {}
         self._test_readers: dict[str, Callable[[bytes], bytes | None]] = {}
+        self._lock = threading.Lock()  # keeps a table's reader and cache consistent
 
     def __getitem__(self, name: str) -> LookupTable:
         return self._tables.get(name) or self._tables.setdefault(name, LookupTable(name))
 
     def _follow(self, addresses: dict[str, dict[str, str]]) -> None:
-        """Drops the cached rows of each table whose version differs from that in a request."""
+        """Brings the cached rows of each table up to the version in a request."""
         for name, address in addresses.items():
             table = self[name]
-            if table._rows is None or table._rows.version != address["version"]:
+            with self._lock:
                 reader = self._readers.get(name)
-                if reader is None or reader.url != address["url"]:
+                if table._rows is None or reader is None or reader.url != address["url"]:
                     reader = self._readers[name] = _RowReader(name, address["url"])
-                table._rows = _RowCache(address["version"], reader, _CACHE_BYTES // len(addresses))
+                    table._rows = _RowCache(address["version"], reader, _CACHE_BYTES // len(addresses))
+                rows = table._rows
+            rows.catch_up(address["version"], partial(reader.changes, address.get("changesUrl")))
 
     def _reader_in_child(self, name: str) -> Callable[[bytes], bytes | None] | None:
         """Returns how a child process reads a table, or None if this process is not a child of a stage."""
@@ -390,6 +520,7 @@ class _Tables:
 
     def _forget(self) -> None:
         """Drops what a forked process has inherited: rows that become stale, and its parent's connections."""
+        self._lock = threading.Lock()
         self._readers.clear()
         for table in self._tables.values():
             table._rows = None
@@ -485,8 +616,10 @@ _IN_CALL = _InCall()
 _LOSSES = _Losses()
 
 Stage = Callable[[Record, Output], object]
+OnTimer = Callable[[Timer, Output], object]
 Batch = list[tuple[Record, Output]]  # records of one partition in offset order, with one Output per record
 BatchStage = Callable[[Batch], object]
+_Input = TypeVar("_Input", Record, Timer)
 _GRPC_AS_HTTP = {
     "UNAUTHENTICATED": 401,
     "PERMISSION_DENIED": 403,
@@ -499,10 +632,14 @@ _GRPC_AS_HTTP = {
 _Response = Optional[tuple[int, str, Optional[str]]]  # status, body and problem code; None closes the connection
 
 
-def serve(stage: Stage) -> None:
-    """Runs the server and invokes the stage once per record. Blocks until the process is terminated."""
-    _require_plain(stage)
-    _serve(lambda request: _respond(request, stage))
+def serve(stage: Stage, on_timer: OnTimer | None = None) -> None:
+    """Runs the server and invokes the stage once per record. Blocks until the process is terminated.
+
+    on_timer is invoked once per timer that fires. It requires config.sidecar.state, and a sort stage as the input. A
+    timer has no record to dead-letter, so any exception, including Rejected, is retried and then blocks the partition.
+    """
+    _require_plain(stage, on_timer)
+    _serve(lambda request: _respond(request, stage, on_timer), has_timers=on_timer is not None)
 
 
 def serve_batches(stage: BatchStage) -> None:
@@ -551,14 +688,107 @@ def run_batch(stage: BatchStage, records: Sequence[Record], tables: TestTables =
     return [output for _, output in batch]
 
 
-def _require_plain(stage: Callable[..., object]) -> None:
+class StageTestDriver:
+    """Runs a stage with timers on one partition, and keeps its state and timers between calls. For tests.
+
+    Time advances with the timestamps of the records, and with advance_to. Exceptions raised by the stage propagate to
+    the caller. As in a worker, a failed call changes nothing, and a failed timer stays pending. For tables, see
+    run_record.
+    """
+
+    def __init__(self, stage: Stage, on_timer: OnTimer, tables: TestTables = None) -> None:
+        _require_plain(stage, on_timer)
+        self.outputs: list[Output] = []  # one per successful record and timer, in the order of the calls
+        self._stage = stage
+        self._on_timer = on_timer
+        self._tables = tables
+        self._time = 0
+        self._states: dict[bytes | None, tuple[bytes | None, float]] = {}  # state and expiry time per key
+        self._timers: dict[tuple[bytes, str], int] = {}  # time per key and name
+        self._queue: list[tuple[int, bytes, str]] = []  # a heap that also contains replaced and cancelled timers
+
+    def process(self, record: Record) -> Output:
+        """Advances time to the record's timestamp, runs the stage with the key's state, and returns its Output."""
+        self.advance_to(record.timestamp)
+        key = record.key_bytes
+        state = self._state_of(key)
+        record = replace(record, state=_decode(state))
+        record._state_bytes = state
+        output = run_record(self._stage, record, self._tables)
+        if output.rejection is None:
+            self._commit(key, output)
+            self.advance_to(self._time)
+        return output
+
+    def advance_to(self, time: int | datetime) -> None:
+        """Fires all timers up to and including this time, which is given as for Output.set_timer."""
+        until = _millis(time, "the time")
+        if until < self._time:
+            raise ValueError(
+                f"time cannot go back from {self._time} to {until}; a stage with timers reads a sort stage, so pass"
+                " records in timestamp order"
+            )
+        while self._queue and self._queue[0][0] <= until:
+            due, key, name = self._queue[0]
+            if self._timers.get((key, name)) == due:
+                self._fire(due, key, name)
+            else:
+                heapq.heappop(self._queue)
+        self._time = until
+
+    @property
+    def sent(self) -> list[tuple[str | None, TextOrBytes, Any]]:
+        """Returns (destination, key, value) for everything that records and timers have sent so far."""
+        return [sent for output in self.outputs for sent in output.sent]
+
+    @property
+    def timers(self) -> list[tuple[str | bytes, str, int]]:
+        """Returns (key, name, time) per pending timer, in firing order."""
+        pending = sorted((due, key, name) for (key, name), due in self._timers.items())
+        return [(_text_if_possible(key), name, due) for due, key, name in pending]
+
+    def state(self, key: str | bytes) -> Any:
+        """Returns the key's current state, decoded like Record.state."""
+        return _decode(self._state_of(_bytes_of(key, "a key")))
+
+    def _state_of(self, key: bytes | None) -> bytes | None:
+        state, expires_at = self._states.get(key, (None, math.inf))
+        return state if self._time < expires_at else None
+
+    def _fire(self, due: int, key: bytes, name: str) -> None:
+        self._time = due
+        timer = Timer(_text_if_possible(key), name, due, self._state_of(key), f"timer-{len(self.outputs)}")
+        output = _TimerOutput(timer)
+        with _IN_CALL, _TABLES._with_rows(self._tables):
+            _call(self._on_timer, timer, output)
+        _LOSSES.fail_test()
+        del self._timers[key, name]
+        self._commit(key, output)
+
+    def _commit(self, key: bytes | None, output: Output) -> None:
+        if key is not None:
+            if output._state is not None:
+                self._states[key] = (output._state[0], self._time + output._state[2])
+            for name, millis in output._timers.items():
+                self._timers.pop((key, name), None)
+                if millis is not None:
+                    due = self._timers[key, name] = max(millis, self._time)
+                    heapq.heappush(self._queue, (due, key, name))
+        elif output._state is not None:
+            raise ValueError("a record without a key can have no state; reject it, or give it a key upstream")
+        self.outputs.append(output)
+
+
+def _require_plain(*stages: Callable[..., object] | None) -> None:
     checks = (inspect.iscoroutinefunction, inspect.isgeneratorfunction, inspect.isasyncgenfunction)
-    if any(check(function) for check in checks for function in (stage, type(stage).__call__)):
-        raise TypeError(f"a call of {getattr(stage, '__name__', 'the stage')} would not run its code; {_WRITE_PLAIN}")
+    for stage in stages:
+        if any(check(function) for check in checks for function in (stage, type(stage).__call__)):
+            name = getattr(stage, "__name__", "the stage")
+            raise TypeError(f"a call of {name} would not run its code; {_WRITE_PLAIN}")
 
 
-def _call(stage: Stage, record: Record, output: Output) -> None:
-    if (returned := stage(record, output)) is not None:
+def _call(stage: Callable[[_Input, Output], object], given: _Input, output: Output) -> None:
+    if (returned := stage(given, output)) is not None:
         _require_finished(returned)
     output._has_succeeded = output.rejection is None
 
@@ -574,7 +804,8 @@ def _require_finished(returned: object) -> None:
         raise Unavailable(f"the stage has returned an unfinished {type(returned).__name__}; {_WRITE_PLAIN}")
 
 
-def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
+def _serve(respond: Callable[[dict[str, Any]], _Response], has_timers: bool = False) -> None:
+    features = "base64, repeated-keys, stop" + (", timers" if has_timers else "")
     at_startup = contextvars.copy_context()  # includes the decimal context; a new thread would start with none
 
     class Handler(BaseHTTPRequestHandler):
@@ -611,7 +842,7 @@ def _serve(respond: Callable[[dict[str, Any]], _Response]) -> None:
             body = content.encode(errors="replace") if isinstance(content, str) else content
             try:
                 self.send_response(status)
-                self.send_header("Hamstring-Features", "base64, repeated-keys, stop")
+                self.send_header("Hamstring-Features", features)
                 if code is not None:
                     self.send_header("Hamstring-Code", code)
                 self.send_header("Content-Length", str(len(body)))
@@ -641,8 +872,8 @@ def _write_termination_log() -> None:
         file.write(b"{}")
 
 
-def _respond(request: dict[str, Any], stage: Stage) -> _Response:
-    return 200, _response_body(answer(request, stage)), None
+def _respond(request: dict[str, Any], stage: Stage, on_timer: OnTimer | None = None) -> _Response:
+    return 200, _response_body(answer(request, stage, on_timer)), None
 
 
 def _response_body(fields: dict[str, Any]) -> str:
@@ -658,8 +889,8 @@ def _response_body(fields: dict[str, Any]) -> str:
 
 
 def _respond_to_batch(request: dict[str, Any], stage: BatchStage) -> _Response:
-    items = request["records"]
-    if "state" in items[0] or "stateBase64" in items[0]:
+    items = request.get("records")
+    if items is None or "state" in items[0] or "stateBase64" in items[0]:
         return 503, "a batch function has no state; set config.sidecar.state to false, or use serve", "wrong-setting"
     if len(items) == 1:  # a failure can be attributed to a record only in a single-record batch
         return _respond(request, lambda record, output: _call_batch(stage, [(record, output)]))
@@ -688,13 +919,15 @@ def _call_batch(stage: BatchStage, batch: Batch) -> None:
         _require_finished(stage(list(batch)))  # the stage may sort or empty its list
     for _, output in batch:
         output._has_succeeded = output.rejection is None
+    if any(output._timers for _, output in batch):
+        raise _WrongSetting("a batch function cannot have timers; use serve with an on_timer function")
     if any(output._state is not None for _, output in batch):
         raise _WrongSetting("a batch function cannot call set_state; use serve, and set config.sidecar.state to true")
 
 
 @_IN_CALL  # entered per request, not per record, because the overhead is comparable to that of a small stage
-def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
-    """Runs the stage on the records of a request.
+def answer(request: dict[str, Any], stage: Stage, on_timer: OnTimer | None = None) -> dict[str, Any]:
+    """Runs the stage on the records of a request, or on_timer on its timers.
 
     Stops early at the first failure, or at the worker's time or size limit (stopAfter).
     """
@@ -703,33 +936,45 @@ def answer(request: dict[str, Any], stage: Stage) -> dict[str, Any]:
     max_size = limits["bytes"]
     result = _Answer(request)
     has_topics = bool(request["outputTopics"])
-    for number, item in enumerate(request["records"]):
-        record = result.record_of(item)
-        if record is None or (number > 0 and (time.monotonic() > deadline or result.size > max_size)):
+    is_records = "records" in request
+    function: Callable[[Any, Output], object] = stage if is_records else on_timer or _refuse_timers
+    input_of: Callable[[dict[str, Any]], Any] = result.record_of if is_records else result.timer_of
+    output_of: Callable[[Any, bool], Output] = Output if is_records else _TimerOutput
+    for number, item in enumerate(request["records" if is_records else "timers"]):
+        given = input_of(item)
+        if given is None or (number > 0 and (time.monotonic() > deadline or result.size > max_size)):
             return {**result.fields, "stop": {"id": item["id"]}}
-        key = record.key
-        output = Output(record, has_topics)
+        key = given.key
+        output = output_of(given, has_topics)
         try:
-            _call(stage, record, output)
-        except Rejected as rejection:
-            output.reject(str(rejection))
+            _call(function, given, output)
+            if on_timer is None and output._timers and output.rejection is None:
+                _refuse_timers()
         except Exception as failure:
-            fields = {"id": item["id"], **_failure_fields(failure)}
-            if _expected_json(failure, record):
-                fields["reason"] = f"the value is not JSON ({_json_error(record.value)}): {fields['reason']}"
-            if request.get("rejectDataErrors") and fields["cause"] == "failed" and _is_data_error(failure):
-                _print_once(fields["exception"], fields["location"])
-                result.reject(fields)
-                continue
-            if not isinstance(failure, Unavailable):
-                _log_exception()
-            return {**result.fields, "stop": fields}
+            if is_records and isinstance(failure, Rejected):
+                output.rejection = str(failure)
+            else:
+                fields = {"id": item["id"], **_failure_fields(failure)}
+                if is_records and _expected_json(failure, given):
+                    fields["reason"] = f"the value is not JSON ({_json_error(given.value)}): {fields['reason']}"
+                may_reject = is_records and request.get("rejectDataErrors") and fields["cause"] == "failed"
+                if may_reject and _is_data_error(failure):
+                    _print_once(fields["exception"], fields["location"])
+                    result.reject(fields)
+                    continue
+                if not isinstance(failure, Unavailable):
+                    _log_exception()
+                return {**result.fields, "stop": fields}
         result.add(item, key, output)
     return result.fields
 
 
+def _refuse_timers(*_: object) -> NoReturn:
+    raise _WrongSetting("the stage has timers, but no function for them; call serve(process, on_timer)")
+
+
 class _Answer:
-    """Collects the results of a request, and carries the state of each key from record to record."""
+    """Collects the results of a request, and carries the state of each key from one record or timer to the next."""
 
     def __init__(self, request: dict[str, Any]) -> None:
         self.fields: dict[str, Any] = {"requestId": request["requestId"]}
@@ -740,20 +985,37 @@ class _Answer:
         self._partition: int = request.get("partition", 0)
         self._output_topics: list[str] = request["outputTopics"]
         self._changes: dict[TextOrBytes, tuple[bytes | None, float]] = {}  # state and earliest expiry time per key
+        self._first_timers: dict[TextOrBytes, int] = {}  # the earliest time that was set per key
+        self._changed_timers: set[tuple[TextOrBytes, str]] = set()  # keys and names
 
-    def record_of(self, item: dict[str, Any]) -> Record | None:
-        """Builds a Record, or returns None if the key's state may have expired during the request.
+    def _state_of(self, item: dict[str, Any], key: TextOrBytes, millis: int) -> tuple[bool, bytes | None]:
+        """Returns whether the item can be processed in this request, and the state of its key.
 
-        Only the worker decides whether state has expired.
+        The request must stop if the key's new state may have expired, or if its new timer may be due, because only the
+        worker decides on expiry and fires timers.
         """
-        key = a2b_base64(item["keyBase64"]) if "keyBase64" in item else item.get("key")
-        value = a2b_base64(item["valueBase64"]) if "valueBase64" in item else item.get("value")
+        if key in self._first_timers and self._first_timers[key] <= millis:
+            return False, None
         if key in self._changes:
             state, lasts_until = self._changes[key]
-            if item["timestamp"] >= lasts_until:
-                return None
-        else:
-            state = a2b_base64(item["stateBase64"]) if "stateBase64" in item else None
+            return millis < lasts_until, state
+        return True, a2b_base64(item["stateBase64"]) if "stateBase64" in item else None
+
+    def timer_of(self, item: dict[str, Any]) -> Timer | None:
+        """Builds a Timer, or returns None if the request must stop, as after the timer was cancelled or replaced."""
+        key = a2b_base64(item["keyBase64"]) if "keyBase64" in item else item["key"]
+        can_continue, state = self._state_of(item, key, item["timestamp"])
+        if not can_continue or (key, item["name"]) in self._changed_timers:
+            return None
+        return Timer(key, item["name"], item["timestamp"], state, item["uniqueId"])
+
+    def record_of(self, item: dict[str, Any]) -> Record | None:
+        """Builds a Record, or returns None if the request must stop."""
+        key = a2b_base64(item["keyBase64"]) if "keyBase64" in item else item.get("key")
+        value = a2b_base64(item["valueBase64"]) if "valueBase64" in item else item.get("value")
+        can_continue, state = self._state_of(item, key, item["timestamp"])
+        if not can_continue:
+            return None
         headers = [_header_of(header) for header in item["headers"]] if item.get("headers") else []
         record = Record(
             key, _decode(value), state and _decode(state), self._topic, item["timestamp"], item["uniqueId"], headers,
@@ -803,6 +1065,16 @@ class _Answer:
             self.fields["states"].append(change)
             if key is not None:
                 self._changes[key] = (state, item["timestamp"] + lifetime)
+        if output._timers:
+            self._add_timers(record_id, key, output._timers)
+
+    def _add_timers(self, source_id: str, key: TextOrBytes, timers: Mapping[str, int | None]) -> None:
+        for name, millis in timers.items():
+            self.fields.setdefault("timers", []).append({"id": source_id, "name": name, "timestamp": millis})
+            self.size += len(name)
+            self._changed_timers.add((key, name))
+            if millis is not None:
+                self._first_timers[key] = min(millis, self._first_timers.get(key, millis))
 
     def _base64(self, data: bytes | None) -> str | None:
         if data is None:
@@ -1206,6 +1478,13 @@ def _bytes_of(data: TextOrBytes, what: str) -> bytes | None:
     raise TypeError(f"{what} must be str, bytes or None, but is {type(data).__name__}")
 
 
+def _text_if_possible(data: bytes) -> str | bytes:
+    try:
+        return data.decode()
+    except UnicodeDecodeError:
+        return data
+
+
 def _header_of(item: dict[str, Any]) -> Header:
     return item["name"], a2b_base64(item["valueBase64"]) if "valueBase64" in item else _bytes_of(item.get("value"), "")
 
@@ -1225,12 +1504,12 @@ def _partition(given: int) -> int:
     return number
 
 
-def _millis(given: int | datetime) -> int:
+def _millis(given: int | datetime, what: str = "timestamp") -> int:
     millis = _without_numpy(given)
     if isinstance(given, datetime) and given.utcoffset() is not None:
         millis = round(given.timestamp() * 1_000_000) // 1_000
     if type(millis) is not int or not 0 <= millis < 2**63:
-        _invalid("timestamp is invalid; use whole milliseconds since 1970, or a datetime with a time zone", given)
+        _invalid(f"{what} is invalid; use whole milliseconds since 1970, or a datetime with a time zone", given)
     return millis
 
 

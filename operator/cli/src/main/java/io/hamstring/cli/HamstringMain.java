@@ -7,8 +7,10 @@ import io.hamstring.cli.project.NewCommand;
 import io.hamstring.cli.replay.ReplayCommand;
 import io.hamstring.cli.runtime.Installation;
 import io.hamstring.cli.runtime.LocalRunMain;
+import io.hamstring.cli.runtime.ValidateArchive;
 import io.hamstring.cli.status.StatusCommand;
 import io.hamstring.cli.validation.ValidateCommand;
+import io.hamstring.cli.view.Terminal;
 import io.hamstring.contract.BuildInfo;
 import io.hamstring.operator.ConvertConfigCommand;
 import java.io.IOException;
@@ -49,7 +51,12 @@ public final class HamstringMain implements Callable<Integer> {
   }
 
   public static void main(String[] arguments) {
-    System.exit(commandLine(System.in, System.out, System.err).execute(arguments));
+    int exitCode = commandLine(System.in, System.out, System.err).execute(arguments);
+    boolean hasValidated = arguments.length > 0 && "validate".equals(arguments[0]);
+    if (hasValidated && ValidateArchive.buildInBackground() && Terminal.current().isPresent()) {
+      System.err.println("caching loaded classes in the background to speed up this command");
+    }
+    System.exit(exitCode);
   }
 
   static CommandLine commandLine(InputStream in, PrintStream out, PrintStream err) {

@@ -230,6 +230,10 @@ final class ObjectRequests {
   /** Sets default values and validates the object. */
   private ObjectNode admit(ApiRequest request, ObjectNode object) {
     Json.removeNulls(object);
+    boolean isStatus = request.subresource().equals(ResourceType.STATUS);
+    if (!isStatus) {
+      mutation.accept(request.type().kind(), object);
+    }
     if (request.type().schema().isMissingNode()) {
       encodeSecret(object);
       var defaults = DEFAULTS.getOrDefault(request.type().kind(), "{}");
@@ -237,10 +241,7 @@ final class ObjectRequests {
       return Patch.merge(complete, object, false);
     }
     // Only this part is checked, because the other one may violate a rule that was added later.
-    var part = request.subresource().equals(ResourceType.STATUS) ? ResourceType.STATUS : "spec";
-    if (part.equals("spec")) {
-      mutation.accept(request.type().kind(), object);
-    }
+    var part = isStatus ? ResourceType.STATUS : "spec";
     var root = request.type().schema();
     var schema = root.path("properties");
     var unknown = Json.names(object);

@@ -151,32 +151,31 @@ public final class ResourceValidator {
     var values = field.path("enum").valueStream().map(JsonNode::asText).toList();
     var message = error.message();
     var value = resource.at("/" + error.field().replace("]", "").replaceAll("[.\\[]", "/"));
-    if (error.kind() == FieldError.Kind.REQUIRED) {
-      return "is missing; "
-          + (values.isEmpty() ? "add it" : "set it to one of " + String.join(", ", values));
-    }
-    if (error.kind() == FieldError.Kind.PATTERN) {
-      var pattern = field.path("pattern").asText();
-      // A space in a list item suggests a missing dash: YAML appends a line without a dash to the
-      // previous item.
-      boolean mayLackDash = error.field().endsWith("]") && value.asText().strip().contains(" ");
-      return TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message)
-          + (mayLackDash ? " for a single item, or start each item with a dash and a space" : "");
-    }
-
-    if (error.kind() == FieldError.Kind.NOT_STRING) {
-      return durationRemedy(field)
-          .map(remedy -> "must be a duration with a unit; " + remedy)
-          .orElse(message + "; write one value in quotes");
-    }
-    if (error.kind() == FieldError.Kind.NOT_ARRAY) {
-      return value.isObject()
-          ? "must be a list; put a dash and a space before the first field of each item"
-          : message + "; write a list, such as [a, b]";
-    }
-    return error.kind() == FieldError.Kind.NOT_OBJECT && value.asText().matches("\\w+:[^\\s/].*")
-        ? message + "; put a space after the colon"
-        : message;
+    return switch (error.kind()) {
+      case REQUIRED ->
+          "is missing; "
+              + (values.isEmpty() ? "add it" : "set it to one of " + String.join(", ", values));
+      case PATTERN -> {
+        var pattern = field.path("pattern").asText();
+        // A space in a list item suggests a missing dash: YAML appends a line without a dash to the
+        // previous item.
+        boolean mayLackDash = error.field().endsWith("]") && value.asText().strip().contains(" ");
+        yield TextForm.of(pattern).map(form -> form.explain(value, pattern)).orElse(message)
+            + (mayLackDash ? " for a single item, or start each item with a dash and a space" : "");
+      }
+      case NOT_STRING ->
+          durationRemedy(field)
+              .map(remedy -> "must be a duration with a unit; " + remedy)
+              .orElse(message + "; write one value in quotes");
+      case NOT_ARRAY ->
+          value.isObject()
+              ? "must be a list; put a dash and a space before the first field of each item"
+              : message + "; write a list, such as [a, b]";
+      case NOT_OBJECT ->
+          message
+              + (value.asText().matches("\\w+:[^\\s/].*") ? "; put a space after the colon" : "");
+      default -> message;
+    };
   }
 
   /**

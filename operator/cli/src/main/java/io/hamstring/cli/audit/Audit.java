@@ -13,11 +13,16 @@ import io.hamstring.cli.watch.CommittedReader;
 import io.hamstring.cli.watch.KafkaConnection;
 import io.hamstring.cli.watch.PipelineSettings;
 import io.hamstring.contract.StageType;
+import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.contract.names.MonitoringTopics;
 import io.hamstring.contract.records.AuditRecord;
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.records.SourceRecordIds;
+import io.hamstring.contract.records.TimerOutputId;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
+import io.hamstring.stage.StateSnapshot;
+import io.hamstring.stage.internal.StateLoader;
+import io.hamstring.time.SortBuffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -30,8 +35,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 
 /**
  * Checks for each stage that every input record was processed exactly once, based on the committed
@@ -39,7 +46,8 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>An output counts for the stage in its header. Without this header, it counts for the first
  * stage that reads and writes the right topics and has not written this output yet. A dead-lettered
- * record counts when it is found on the dead-letter topic.
+ * record counts when it is found on the dead-letter topic, and a record that a sort holds when it
+ * is found in that stage's changelog.
  */
 public final class Audit {
 
@@ -73,13 +81,18 @@ public final class Audit {
   public static AuditReport report(
       String bootstrapServers, PipelineSettings settings, Run run, ClickHouseServer sink)
       throws IOException {
-    return report(
-        KafkaConnection.plaintext(bootstrapServers), settings, AuditScope.EVERYTHING, run, sink);
+    var kafka = KafkaConnection.plaintext(bootstrapServers);
+    return report(kafka, kafka, settings, AuditScope.EVERYTHING, run, sink);
   }
 
-  /** The same for the records of a scope. */
+  /**
+   * The same for the records of a scope.
+   *
+   * @param asWorker the connection that is allowed to read changelogs
+   */
   public static AuditReport report(
       KafkaConnection kafka,
+      KafkaConnection asWorker,
       PipelineSettings settings,
       AuditScope scope,
       Run run,
@@ -87,6 +100,7 @@ public final class Audit {
       throws IOException {
     var audit = new Audit(settings.stages(), scope);
     audit.readTopics(kafka, settings.auditTopic());
+    audit.readStores(asWorker);
     long input =
         settings.inputTopics().stream()
             .mapToLong(topic -> audit.consumedByTopic.getOrDefault(topic, 0L))
@@ -183,6 +197,47 @@ public final class Audit {
     read(kafka, List.of(auditTopic), start.ends(), record -> addAuditRecord(auditRecord(record)));
   }
 
+  /** Adds the records that each sort still holds, and the pending timers of its readers. */
+  private void readStores(KafkaConnection kafka) throws IOException {
+    for (var owner : stages.stream().filter(stage -> stage.isSort() || readsSort(stage)).toList()) {
+      for (var input : owner.stage.inputs()) {
+        var stores = new HashMap<Integer, StateLoader>();
+        read(
+            kafka,
+            List.of(ChangelogTopics.name(owner.stage.group(), input)),
+            Map.of(),
+            record ->
+                stores
+                    .computeIfAbsent(record.partition(), _ -> new StateLoader())
+                    .add(new StateSnapshot.Change(record.key(), record.value())));
+        stores.forEach(
+            (partition, store) -> {
+              if (owner.isSort()) {
+                addHeld(
+                    owner.stage.name(),
+                    new TopicPartition(input, partition),
+                    SortBuffer.offsets(store.snapshot()));
+              } else {
+                owner.timers.addPending(store.snapshot());
+              }
+            });
+      }
+    }
+  }
+
+  private boolean readsSort(StageAudit reader) {
+    return stages.stream()
+        .filter(StageAudit::isSort)
+        .flatMap(sort -> sort.outputs.stream())
+        .anyMatch(reader::reads);
+  }
+
+  void addHeld(String sort, TopicPartition input, long... offsets) {
+    stages.stream()
+        .filter(stage -> stage.stage.name().equals(sort))
+        .forEach(stage -> stage.addHeld(input, offsets));
+  }
+
   private static AuditRecord auditRecord(ConsumerRecord<byte[], byte[]> record) {
     try {
       return JSON.readValue(record.value(), AuditRecord.class);
@@ -207,11 +262,15 @@ public final class Audit {
     if (writers.isEmpty() || record.offset() < scope.start().end(partition)) {
       return;
     }
-    var sources = sources(header(record, SourceRecordIds.HEADER));
+    var id = header(record, SourceRecordIds.HEADER);
+    var sources = sources(id);
+    var timer =
+        Optional.ofNullable(id).filter(_ -> sources.isEmpty()).flatMap(TimerOutputId::parse);
+    var input = sources.map(SourceRecordIds::topic).or(() -> timer.map(TimerOutputId::topic));
     var stageHeader = header(record, SourceRecordIds.STAGE_HEADER);
     var candidates =
         writers.stream()
-            .filter(stage -> sources.isPresent() && stage.reads(sources.get().topic()))
+            .filter(stage -> input.filter(stage::reads).isPresent())
             .filter(stage -> stageHeader == null || stage.stage.name().equals(stageHeader))
             .toList();
     if (candidates.isEmpty()) {
@@ -220,13 +279,29 @@ public final class Audit {
       }
       return;
     }
+    if (timer.isPresent()) {
+      candidates.getFirst().addTimerOutput(timer.get());
+      return;
+    }
     var writer =
         candidates.stream()
             .filter(stage -> stage.isNew(sources.get()))
             .findFirst()
             .orElse(candidates.get(0));
     writer.addOutput(record.topic(), sources.get());
-    sources(header(record, SourceRecordIds.LOOK_BACK_HEADER)).ifPresent(writer::addLookBack);
+    if (writer.isSort() && StageAudit.isMarkedLate(record)) {
+      writer.addMarkedOutput(sources.get());
+    }
+    if (hasOwnLookBack(record)) {
+      sources(header(record, SourceRecordIds.LOOK_BACK_HEADER)).ifPresent(writer::addLookBack);
+    }
+  }
+
+  /** A look-back header before the last record ID was copied from the stage's input. */
+  private static boolean hasOwnLookBack(ConsumerRecord<?, ?> record) {
+    var names = Stream.of(record.headers().toArray()).map(Header::key).toList();
+    return names.lastIndexOf(SourceRecordIds.LOOK_BACK_HEADER)
+        > names.lastIndexOf(SourceRecordIds.HEADER);
   }
 
   private static Optional<SourceRecordIds> sources(String header) {

@@ -15,8 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -77,6 +79,8 @@ public record AuditReport(
    * @param untraced outputs without source ids
    * @param examples a few record ids for each kind of error
    * @param deadLetters null if it wrote none
+   * @param sort null unless it is a sort
+   * @param timers null unless a timer has written an output or is pending
    */
   public record StageResult(
       String name,
@@ -92,12 +96,37 @@ public record AuditReport(
       long unknown,
       long untraced,
       List<String> examples,
-      @JsonInclude(JsonInclude.Include.NON_NULL) DeadLetters deadLetters) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) DeadLetters deadLetters,
+      @JsonInclude(JsonInclude.Include.NON_NULL) SortResult sort,
+      @JsonInclude(JsonInclude.Include.NON_NULL) TimerResult timers) {
 
     public boolean exactlyOnce() {
       return lost == 0 && doubled == 0 && unknown == 0 && untraced == 0;
     }
   }
+
+  /**
+   * The input records that a sort has not written with their own timestamp.
+   *
+   * @param lateRejected late records that are missing from its output
+   * @param lateForwarded late records that it wrote with a later timestamp
+   * @param held records that are still in its buffer
+   */
+  public record SortResult(long lateRejected, long lateForwarded, long held) {
+
+    long late() {
+      return lateRejected + lateForwarded;
+    }
+  }
+
+  /**
+   * The timers of one stage.
+   *
+   * @param outputs the distinct records that its timers wrote
+   * @param pending timers that have not fired
+   * @param next descriptions of the first five pending timers
+   */
+  public record TimerResult(long outputs, long pending, List<String> next) {}
 
   /**
    * The dead letters of one stage.
@@ -211,6 +240,15 @@ public record AuditReport(
       }
       reasons(lines, stage.name() + " dropped", stage.dropped());
       reasons(lines, stage.name() + " delivered", stage.delivered());
+      if (stage.sort() != null) {
+        lateAndHeld(lines, stage.name(), stage.sort());
+      }
+      if (stage.timers() != null && stage.timers().pending() > 0) {
+        lines.add(
+            "  %s pending timers: %d (not due when the run ended)"
+                .formatted(stage.name(), stage.timers().pending()));
+        stage.timers().next().forEach(timer -> lines.add("    " + timer));
+      }
       faults(lines, stage);
     }
     if (missing != 0) {
@@ -236,12 +274,12 @@ public record AuditReport(
     return lines.stream().map(PrintableText::of).toList();
   }
 
-  /** Returns the result in one line, with the number of dead letters if there are any. */
+  /** Returns the result in one line, with any dead letters, late or held records, and timers. */
   public String summary() {
     boolean hasDetector = alerts > 0 || stages.stream().anyMatch(s -> s.type().equals("detector"));
     return String.format(
         Locale.ROOT,
-        "%d records in %.1f s%s: %s%s%s",
+        "%d records in %.1f s%s: %s%s%s%s%s%s",
         records,
         seconds,
         hasDetector ? ", " + alerts + " alerts" : "",
@@ -249,7 +287,26 @@ public record AuditReport(
             ? "no record is lost or duplicated"
             : lost() + " lost, " + doubled() + " duplicated",
         poisonRecords(DEAD_LETTERED, "went to a dead-letter topic"),
-        poisonRecords(SKIPPED, "failed and got skipped"));
+        poisonRecords(SKIPPED, "failed and got skipped"),
+        sortedRecords(SortResult::late, "arrived late"),
+        sortedRecords(SortResult::held, "still held by a sort"),
+        pendingTimers());
+  }
+
+  private String pendingTimers() {
+    long count =
+        stages.stream()
+            .map(StageResult::timers)
+            .filter(Objects::nonNull)
+            .mapToLong(TimerResult::pending)
+            .sum();
+    return count == 0 ? "" : "; " + count + (count == 1 ? " timer" : " timers") + " still pending";
+  }
+
+  private String sortedRecords(ToLongFunction<SortResult> records, String outcome) {
+    long count =
+        stages.stream().map(StageResult::sort).filter(Objects::nonNull).mapToLong(records).sum();
+    return count == 0 ? "" : "; " + count + " " + outcome;
   }
 
   private String poisonRecords(String reason, String outcome) {
@@ -280,6 +337,22 @@ public record AuditReport(
       printed.put(OTHER_RULES, sum(counts) - sum(printed));
     }
     printed.forEach((reason, count) -> lines.add("  " + what + ": " + count + " (" + reason + ")"));
+  }
+
+  private static void lateAndHeld(List<String> lines, String stage, SortResult sort) {
+    if (sort.late() > 0) {
+      lines.add(
+          ("  %s late: %d (%s); order the input by time, or increase config.lateness")
+              .formatted(
+                  stage,
+                  sort.late(),
+                  sort.lateRejected() > 0
+                      ? "missing from the results"
+                      : "forwarded with a later timestamp"));
+    }
+    if (sort.held() > 0) {
+      lines.add("  %s held: %d (written when their time has come)".formatted(stage, sort.held()));
+    }
   }
 
   private static void faults(List<String> lines, StageResult stage) {

@@ -2,12 +2,15 @@ package io.hamstring.cli.audit;
 
 import com.google.common.base.Ascii;
 import io.hamstring.cli.audit.AuditReport.DeadLetters;
+import io.hamstring.cli.audit.AuditReport.SortResult;
 import io.hamstring.cli.audit.AuditReport.StageResult;
 import io.hamstring.cli.watch.RunStart;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.records.AuditRecord;
 import io.hamstring.contract.records.AuditRecord.Outcome;
 import io.hamstring.contract.records.SourceRecordIds;
+import io.hamstring.contract.records.TimeHeader;
+import io.hamstring.contract.records.TimerOutputId;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -20,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -38,6 +42,7 @@ final class StageAudit {
 
   final Stage stage;
   final List<String> outputs;
+  final TimerAudit timers = new TimerAudit();
   private final RunStart start;
   private final Map<TopicPartition, PartitionAudit> partitions = new LinkedHashMap<>();
   private final Map<String, Long> rejected = new TreeMap<>();
@@ -49,6 +54,7 @@ final class StageAudit {
   private long lookBack;
   private long doubled;
   private long untraced;
+  private long rejectedAsLate;
 
   StageAudit(Stage stage, RunStart start) {
     this.start = start;
@@ -70,6 +76,27 @@ final class StageAudit {
 
   void addInput(ConsumerRecord<?, ?> record) {
     partition(record.topic(), record.partition()).addInput(record.offset());
+    if (isSort() && isMarkedLate(record)) {
+      partition(record.topic(), record.partition()).addMarkedInput(record.offset());
+    }
+  }
+
+  boolean isSort() {
+    return stage.type() == StageType.SORT;
+  }
+
+  static boolean isMarkedLate(ConsumerRecord<?, ?> record) {
+    return record.headers().lastHeader(TimeHeader.LATE_NAME) != null;
+  }
+
+  /** Adds the source of an output that has the header of a late record. */
+  void addMarkedOutput(SourceRecordIds sources) {
+    partition(sources.topic(), sources.partition()).addMarkedOutput(sources);
+  }
+
+  /** Adds the input records that are in a sort's committed buffer. */
+  void addHeld(TopicPartition input, long... offsets) {
+    partition(input.topic(), input.partition()).addHeld(offsets);
   }
 
   void addOutput(String topic, SourceRecordIds sources) {
@@ -77,6 +104,14 @@ final class StageAudit {
     var duplicates = partition(sources.topic(), sources.partition()).addOutput(topic, sources);
     doubled += duplicates.size();
     addExample("doubled", sources, duplicates);
+  }
+
+  void addTimerOutput(TimerOutputId id) {
+    out++;
+    if (!timers.addOutput(id)) {
+      doubled++;
+      addExample("doubled: " + id.encoded());
+    }
   }
 
   void addLookBack(SourceRecordIds repeated) {
@@ -104,6 +139,9 @@ final class StageAudit {
       reason = reason(auditRecord.outcome(), AuditReport.OTHER_RULES);
     }
     counts.merge(reason, (long) sources.offsets().size(), Long::sum);
+    if (isSort() && rule.equals(AuditRecord.LATE)) {
+      rejectedAsLate += sources.offsets().size();
+    }
     var partitionAudit = partition(sources.topic(), sources.partition());
     var duplicates =
         partitionAudit.addReported(sources, auditRecord.outcome() == Outcome.DEAD_LETTERED);
@@ -144,6 +182,7 @@ final class StageAudit {
           addExamples(notes, "unknown source", partition, found.unknown());
           addExamples(
               notes, "reported without an output, but has one", partition, found.contradictions());
+          addExamples(notes, "has a result, but is still held", partition, found.heldWithResult());
         });
     return new StageResult(
         stage.name(),
@@ -155,11 +194,16 @@ final class StageAudit {
         delivered,
         lookBack,
         sum(PartitionAudit::lost),
-        doubled + sum(PartitionAudit::contradictions),
+        doubled + sum(PartitionAudit::contradictions) + sum(PartitionAudit::heldWithResult),
         sum(PartitionAudit::unknown),
         untraced,
         notes,
-        deadLetters());
+        deadLetters(),
+        isSort()
+            ? new SortResult(
+                rejectedAsLate, sum(PartitionAudit::forwardedLate), sum(PartitionAudit::held))
+            : null,
+        timers.result());
   }
 
   private DeadLetters deadLetters() {
@@ -233,6 +277,9 @@ final class StageAudit {
     private final BitSet withoutOutput = new BitSet();
     private final BitSet reportedDeadLetters = new BitSet();
     private final BitSet deadLetters = new BitSet();
+    private final BitSet held = new BitSet();
+    private final BitSet markedInputs = new BitSet();
+    private final BitSet markedOutputs = new BitSet();
     private final Map<Integer, BitSet> recordsByLowOrdinal = new HashMap<>();
     private final Map<Integer, BitSet> highOrdinalsByRecord = new HashMap<>();
 
@@ -243,6 +290,32 @@ final class StageAudit {
 
     void addInput(long offset) {
       input.set(index(offset));
+    }
+
+    void addMarkedInput(long offset) {
+      markedInputs.set(index(offset));
+    }
+
+    void addMarkedOutput(SourceRecordIds sources) {
+      add(markedOutputs, sources);
+    }
+
+    /** A record keeps the header of an earlier sort, and counts as late only there. */
+    BitSet forwardedLate() {
+      return combine(BitSet::andNot, markedOutputs, markedInputs);
+    }
+
+    void addHeld(long[] offsets) {
+      LongStream.of(offsets).filter(offset -> offset >= first).forEach(one -> held.set(index(one)));
+    }
+
+    BitSet held() {
+      return held;
+    }
+
+    /** Records that the sort will write although they have a result already. */
+    BitSet heldWithResult() {
+      return combine(BitSet::and, held, combine(BitSet::or, withOutput(), reportedWithoutOutput()));
     }
 
     long inputCount() {
@@ -297,10 +370,13 @@ final class StageAudit {
       return isNew;
     }
 
-    /** Input records without a result. Dead letters must be both reported and found. */
+    /**
+     * Input records that have no result and are not held by a sort. Dead letters must be both
+     * reported and found.
+     */
     BitSet lost() {
       var foundDeadLetters = combine(BitSet::and, deadLetters, reportedDeadLetters);
-      return combine(BitSet::andNot, input, written(), withoutOutput, foundDeadLetters);
+      return combine(BitSet::andNot, input, written(), withoutOutput, foundDeadLetters, held);
     }
 
     /**
@@ -312,7 +388,7 @@ final class StageAudit {
 
     /** Sources that are not committed records of the partition. */
     BitSet unknown() {
-      var sources = combine(BitSet::or, withOutput(), reportedWithoutOutput());
+      var sources = combine(BitSet::or, withOutput(), reportedWithoutOutput(), held);
       return combine(BitSet::andNot, sources, input);
     }
 

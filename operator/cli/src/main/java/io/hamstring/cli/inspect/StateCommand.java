@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     name = "state",
     header = "Print the committed state or a lookup table of a stage.",
     description =
-        "Print one JSON line per key, with the value, expiry time and input partition. This"
+        "Print one JSON line per key, with the value, expiry time and input partition, and one per pending timer. This"
             + " command is read-only and does not join a consumer group.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -144,7 +144,7 @@ public final class StateCommand implements Callable<Integer> {
     for (var input : rangesByInput.entrySet()) {
       // Read one partition at a time, because the state of all workers may not fit in memory.
       for (var range : input.getValue()) {
-        var entries = new StateEntries(stage.name(), wantedKeys());
+        var entries = new StateEntries(settings, wantedKeys());
         reader.read(range, record -> entries.apply(input.getKey(), record));
         entries.write(json::print);
       }

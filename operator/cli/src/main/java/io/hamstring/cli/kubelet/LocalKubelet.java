@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * The processes end when this JVM ends.
  *
  * <p>Not supported: init containers other than sidecars, probes other than HTTP, volumes other than
- * ConfigMap, Secret, projected and emptyDir, and updates of a ConfigMap in a running container.
+ * ConfigMap, Secret, projected and emptyDir.
  */
 public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
 
@@ -109,6 +109,11 @@ public final class LocalKubelet implements AutoCloseable, ContainerLogSource {
     return pods().stream()
         .filter(pod -> pod.namespace().equals(namespace) && pod.stage().equals(stage))
         .toList();
+  }
+
+  /** Updates the files of mounted ConfigMaps now, instead of within a few seconds. */
+  public void refreshConfigMaps() {
+    thread.execute(() -> podsByUid.values().forEach(PodRuntime::refreshSoon));
   }
 
   /**

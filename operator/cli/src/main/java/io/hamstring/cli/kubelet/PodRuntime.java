@@ -111,6 +111,11 @@ final class PodRuntime {
     stopSidecarsIfDue(now);
   }
 
+  /** Lets the next {@link #update} refresh the files of mounted ConfigMaps. */
+  void refreshSoon() {
+    refreshAt = Instant.MIN;
+  }
+
   void update(Instant now) {
     containers.forEach(container -> container.update(now));
     if (killAt != null) {

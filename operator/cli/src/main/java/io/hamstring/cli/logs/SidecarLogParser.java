@@ -19,6 +19,10 @@ final class SidecarLogParser implements Consumer<String> {
   private static final Pattern NON_USER_FRAME =
       Pattern.compile(
           "/sidecar\\.py\"|\"<frozen |/lib(64)?/python3\\.\\d+/(?!(site|dist)-packages/)");
+
+  /** How {@code sidecar.py} logs a lost result. Each project keeps its own copy of that file. */
+  private static final Pattern LOST_RESULT = Pattern.compile("the stage has lost a result: .*");
+
   private static final int MAX_LINES = 40;
 
   private final StageConsole console;
@@ -63,6 +67,7 @@ final class SidecarLogParser implements Consumer<String> {
       endTraceback(last.group(1), line);
     } else {
       console.line(line, log);
+      LOST_RESULT.matcher(line).results().forEach(lost -> console.lostResult(lost.group()));
     }
   }
 

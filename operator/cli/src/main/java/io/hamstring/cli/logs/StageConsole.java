@@ -2,7 +2,6 @@ package io.hamstring.cli.logs;
 
 import com.google.common.base.Ascii;
 import io.hamstring.contract.PrintableText;
-import io.hamstring.stage.internal.CallGuard;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -32,9 +31,6 @@ final class StageConsole {
   }
 
   void line(String text, Path log) {
-    if (lostResult == null && text.contains(CallGuard.MESSAGE_START)) {
-      lostResult = printable(text.substring(text.indexOf(CallGuard.MESSAGE_START)));
-    }
     lines++;
     if (lines <= MAX_LINES) {
       print(text);
@@ -58,6 +54,13 @@ final class StageConsole {
     } else {
       text.forEach(this::print);
       print("(shown once; see " + log + ")");
+    }
+  }
+
+  /** Keeps the warning for the summary of the run, if it is the first. */
+  void lostResult(String warning) {
+    if (lostResult == null) {
+      lostResult = printable(warning);
     }
   }
 

@@ -52,6 +52,9 @@ record WorkerLogParser(StageConsole console, Path log) implements Consumer<Strin
     } else if (isOfUser || marker.equals(LogMarkers.RESULT_LOST)) {
       console.line(entry.path("level").asText() + " " + message, log);
     }
+    if (marker.equals(LogMarkers.RESULT_LOST)) {
+      console.lostResult(message);
+    }
   }
 
   private static JsonNode entryOf(String line) {

@@ -165,12 +165,11 @@ public final class NewCommand implements Callable<Integer> {
    * message is only a path.
    */
   private static String describe(IOException failure) {
-    if (failure instanceof AccessDeniedException) {
-      return "permission denied for " + failure.getMessage();
-    }
-    return failure instanceof FileAlreadyExistsException
-        ? "the file " + failure.getMessage() + " already exists"
-        : failure.getMessage();
+    return switch (failure) {
+      case AccessDeniedException _ -> "permission denied for " + failure.getMessage();
+      case FileAlreadyExistsException _ -> "the file " + failure.getMessage() + " already exists";
+      default -> failure.getMessage();
+    };
   }
 
   private static RunFailedException usageError(String message) {

@@ -40,18 +40,20 @@ import picocli.CommandLine.Option;
       "                 newer records, so they can overwrite newer results.",
       "  skip           Skip the blocking record at --topic, --partition and --offset.",
       "                 The record produces no output and no dead letter.",
+      "  skipTimer      Skip the blocking timer at --topic, --partition and --timer.",
+      "                 The timer is removed without firing.",
       "  fromBeginning  Rewind to the earliest retained records.",
       "  fromTime       Rewind to the first offset at or after --time.",
       "  fromOffsets    Move the listed partitions to --offset, or retry a blocking",
-      "                 record by giving its offset.",
+      "                 record or timer by giving the partition's offset.",
       "  keepState      Resume partitions that are blocked by mismatched or unproven",
       "                 state, keeping that state. Updates can be repeated or missing.",
       "  discardState   Resume those partitions with an empty state. Cannot be undone.",
       "  fromDatabase   Resume a sql stage from the offsets in its restored database,",
       "                 without applying any record twice.",
       "",
-      "fromBeginning, fromTime and fromOffsets clear the state of each partition whose",
-      "offset changes, and reprocessed records produce duplicate outputs."
+      "fromBeginning, fromTime and fromOffsets clear the state and timers of each",
+      "partition whose offset changes. Reprocessed records produce duplicate outputs."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

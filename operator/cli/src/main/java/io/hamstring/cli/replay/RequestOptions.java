@@ -1,5 +1,6 @@
 package io.hamstring.cli.replay;
 
+import io.hamstring.contract.records.TimerId;
 import io.hamstring.operator.spec.ReplayRequest;
 import io.hamstring.operator.spec.ReplayRequest.Action;
 import java.time.Instant;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
 final class RequestOptions {
 
   private static final String ACTIONS =
-      "deadLetters, skip, fromBeginning, fromTime, fromOffsets, keepState, discardState or fromDatabase";
+      "deadLetters, skip, skipTimer, fromBeginning, fromTime, fromOffsets, keepState, discardState or fromDatabase";
   private static final DateTimeFormatter TIME_IN_ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
@@ -46,8 +47,8 @@ final class RequestOptions {
       names = "--topic",
       paramLabel = "TOPIC",
       description =
-          "Input topic for skip and fromOffsets. Repeat --topic, --partition and --offset for"
-              + " each partition.")
+          "Input topic for skip, skipTimer and fromOffsets. Repeat --topic, --partition and"
+              + " --offset or --timer for each partition.")
   private List<String> topics = new ArrayList<>();
 
   @Option(names = "--partition", paramLabel = "N", description = "Partition of the input topic.")
@@ -58,6 +59,12 @@ final class RequestOptions {
       paramLabel = "N",
       description = "Offset of the record to skip, or of the next record to process.")
   private List<Long> offsets = new ArrayList<>();
+
+  @Option(
+      names = "--timer",
+      paramLabel = "ID",
+      description = "ID of the timer to skip, as shown by hamstring status.")
+  private List<String> timerIds = new ArrayList<>();
 
   @Option(
       names = "--id",
@@ -83,7 +90,8 @@ final class RequestOptions {
         id == null ? newId(action.id()) : id,
         action,
         time(action),
-        positions(action),
+        action == Action.SKIP_TIMER ? List.of() : positions(action),
+        timers(action),
         false);
   }
 
@@ -98,6 +106,7 @@ final class RequestOptions {
         request.action(),
         request.time(),
         request.offsets(),
+        request.timers(),
         true);
   }
 
@@ -141,6 +150,32 @@ final class RequestOptions {
     }
     return IntStream.range(0, topics.size())
         .mapToObj(i -> new ReplayRequest.Position(topics.get(i), partitions.get(i), offsets.get(i)))
+        .toList();
+  }
+
+  private List<ReplayRequest.TimerRef> timers(Action action) {
+    if (action != Action.SKIP_TIMER) {
+      if (!timerIds.isEmpty()) {
+        throw invalid("--timer is only valid with the skipTimer action");
+      }
+      return List.of();
+    }
+    if (topics.isEmpty()
+        || topics.size() != partitions.size()
+        || topics.size() != timerIds.size()
+        || !offsets.isEmpty()) {
+      throw invalid(
+          "skipTimer requires --topic, --partition and --timer for each partition, and no --offset");
+    }
+    if (partitions.stream().anyMatch(number -> number < 0)) {
+      throw invalid("--partition must be at least 0");
+    }
+    if (!timerIds.stream().allMatch(TimerId::isValid)) {
+      throw invalid("--timer must be a timer ID, as shown by hamstring status");
+    }
+    return IntStream.range(0, topics.size())
+        .mapToObj(
+            i -> new ReplayRequest.TimerRef(topics.get(i), partitions.get(i), timerIds.get(i)))
         .toList();
   }
 

@@ -62,6 +62,9 @@ final class RequestWarnings {
               "a replayed dead letter is processed after newer records with the same key, so it"
                   + " overwrites newer upserts and deletes";
           case SKIP -> "a skipped record produces no output and no dead letter";
+          case SKIP_TIMER ->
+              "a skipped timer never fires, so it produces no output, sets no further timer and"
+                  + " leaves the state of its key unchanged";
           case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->
               "records that were already processed produce duplicate outputs, which downstream"
                   + " stages also process";
@@ -92,18 +95,14 @@ final class RequestWarnings {
    * warning, because a second request does not redo the work of the first.
    */
   private static Optional<String> repetition(ReplayRequest request, StageRequests current) {
-    return switch (request.action()) {
-      case FROM_BEGINNING, FROM_TIME, FROM_OFFSETS ->
-          current
-              .history()
-              .filter(replay -> replay.hasCompleted() && replay.hasContentOf(request))
-              .reduce((_, later) -> later)
-              .map(
-                  replay ->
-                      ("the same request already completed at %s as %s; this would rewind the"
-                              + " stage again")
-                          .formatted(replay.since(), replay.id()));
-      default -> Optional.empty();
-    };
+    return current
+        .history()
+        .filter(_ -> request.action().isRewind())
+        .filter(replay -> replay.hasCompleted() && replay.hasContentOf(request))
+        .reduce((_, later) -> later)
+        .map(
+            replay ->
+                "the same request already completed at %s as %s; this would rewind the stage again"
+                    .formatted(replay.since(), replay.id()));
   }
 }

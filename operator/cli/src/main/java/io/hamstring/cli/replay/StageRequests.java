@@ -37,6 +37,14 @@ record StageRequests(HamstringPipeline resource, String stage) {
           .put("partition", position.partition())
           .put("offset", position.offset());
     }
+    for (var timer : request.timers()) {
+      entry
+          .withArrayProperty("timers")
+          .addObject()
+          .put("topic", timer.topic())
+          .put("partition", timer.partition())
+          .put("id", timer.id());
+    }
     return request.isDryRun() ? entry.put("dryRun", true) : entry;
   }
 

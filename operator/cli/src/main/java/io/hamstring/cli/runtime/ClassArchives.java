@@ -82,27 +82,26 @@ record ClassArchives(Path folder, Path run) {
    */
   Optional<Process> startBuild(Map<String, String> classPaths) {
     try {
-      var jobs = new ArrayList<Job>();
+      var jobs = new ArrayList<String>();
       for (var jvm : classPaths.entrySet()) {
         if (isMissing(jvm.getKey())) {
           longestList(jvm.getKey())
               .map(list -> new Job(file(jvm.getKey()), list.toAbsolutePath(), jvm.getValue()))
-              .ifPresent(jobs::add);
+              .ifPresent(job -> jobs.addAll(job.arguments()));
         }
       }
       if (jobs.isEmpty()) {
         return Optional.empty();
       }
-      Files.createDirectories(folder);
-      deleteOldFolders();
-      return Optional.of(startBuilder(jobs, run.resolve("class-archives.log")));
+      return Optional.of(
+          startBuilder(ArchiveBuilder.class, jobs, run.resolve("class-archives.log")));
     } catch (IOException failure) {
       LOG.warn("cannot write the class archives to {}", folder, failure);
       return Optional.empty();
     }
   }
 
-  private boolean isMissing(String name) {
+  boolean isMissing(String name) {
     return folder != null && file(name).toFile().length() == 0;
   }
 
@@ -116,17 +115,22 @@ record ClassArchives(Path folder, Path run) {
   }
 
   /** An archive to build from a class list, for JVMs with this class path. */
-  record Job(Path archive, Path list, String classPath) {}
+  record Job(Path archive, Path list, String classPath) {
 
-  /** Starts the {@link ArchiveBuilder}. It inherits none of this JVM's streams. */
-  private Process startBuilder(List<Job> jobs, Path log) throws IOException {
+    List<String> arguments() {
+      return List.of(archive.toString(), list.toString(), classPath);
+    }
+  }
+
+  /** Starts a program in the background. It inherits none of this JVM's streams. */
+  Process startBuilder(Class<?> main, List<String> arguments, Path log) throws IOException {
+    Files.createDirectories(folder);
+    deleteOldFolders();
     var command = new ArrayList<>(List.of("sh", "-c", IN_BACKGROUND, "sh", JAVA));
     command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:-UsePerfData"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(ArchiveBuilder.class.getName(), folder.toString()));
-    for (var job : jobs) {
-      command.addAll(List.of(job.archive().toString(), job.list().toString(), job.classPath()));
-    }
+    command.add(main.getName());
+    command.addAll(arguments);
     return new ProcessBuilder(command)
         .directory(folder.toFile())
         .redirectErrorStream(true)
@@ -143,13 +147,11 @@ record ClassArchives(Path folder, Path run) {
               .sorted(Comparator.comparingLong(other -> -other.toFile().lastModified()))
               .skip(MAX_OTHER_FOLDERS)
               .toList();
-      for (var other : old) {
-        RunFolder.delete(other);
-      }
+      old.forEach(RunFolder::delete);
     }
   }
 
-  private Path file(String name) {
+  Path file(String name) {
     return folder.resolve(name + ".jsa");
   }
 }

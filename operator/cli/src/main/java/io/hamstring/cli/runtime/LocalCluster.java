@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Utf8;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerProcess;
 import io.hamstring.broker.BrokerSecurity;
@@ -32,12 +34,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -72,6 +76,7 @@ public final class LocalCluster implements AutoCloseable {
   private final long startedAt = System.nanoTime();
   private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
   private final Thread shutdownHook = new Thread(this::closeOnShutdown, "local-cluster-shutdown");
+  private final Map<String, Consumer<ObjectNode>> mutations = new ConcurrentHashMap<>();
   private volatile boolean shuttingDown;
   private BrokerProcess broker;
   private LocalDatabase database;
@@ -100,11 +105,29 @@ public final class LocalCluster implements AutoCloseable {
     return new LocalCluster(folder, Map.of()).started(pods, security, operator);
   }
 
-  /** The same with short intervals. They cost CPU, and make takeovers faster than on a cluster. */
-  static LocalCluster startForShortRun(Path folder, KubeletSettings pods, BrokerSecurity security)
+  /**
+   * Starts the cluster of a local run.
+   *
+   * @param isShort whether to use short intervals. They cost CPU, and make takeovers faster than on
+   *     a cluster.
+   * @param hasFinalTime whether time is simulated, so that it can be ahead of the broker's clock
+   */
+  static LocalCluster startForRun(
+      Path folder,
+      KubeletSettings pods,
+      BrokerSecurity security,
+      boolean isShort,
+      boolean hasFinalTime)
       throws IOException {
-    return new LocalCluster(folder, QUICK_GROUPS)
-        .started(pods, security, usual -> usual.with(QUICK_POLL_INTERVAL, usual.timeScale()));
+    var broker = new HashMap<String, String>(isShort ? QUICK_GROUPS : Map.of());
+    if (hasFinalTime) {
+      broker.put("log.message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
+    }
+    return new LocalCluster(folder, broker)
+        .started(
+            pods,
+            security,
+            usual -> isShort ? usual.with(QUICK_POLL_INTERVAL, usual.timeScale()) : usual);
   }
 
   private LocalCluster started(
@@ -180,13 +203,20 @@ public final class LocalCluster implements AutoCloseable {
    * @param toKafka changes its settings for Kafka
    */
   void adaptPipelines(Consumer<ObjectNode> toKafka) {
-    api.setMutation(
-        (kind, object) -> {
-          if (kind.equals(PipelineFile.KIND)) {
-            toKafka.accept(object);
-            database().ifPresent(local -> local.adapt(object));
-          }
-        });
+    adapt(
+        PipelineFile.KIND,
+        toKafka.andThen(pipeline -> database().ifPresent(local -> local.adapt(pipeline))));
+  }
+
+  /** Changes each object of this kind that anybody writes from now on. */
+  void adapt(String kind, Consumer<ObjectNode> change) {
+    mutations.put(kind, change);
+  }
+
+  /** Writes a ConfigMap without changing it, so that it is {@link #adapt adapted} again. */
+  void rewrite(String namespace, String configMap) {
+    var resource = client.configMaps().inNamespace(namespace).withName(configMap);
+    ApiRetries.call(() -> resource.patch(PatchContext.of(PatchType.JSON_MERGE), "{}"));
   }
 
   public KubernetesClient client() {
@@ -326,6 +356,7 @@ public final class LocalCluster implements AutoCloseable {
   private void startKubernetes(KubeletSettings pods, UnaryOperator<OperatorSettings> settings)
       throws IOException {
     api = closeLater(LocalApiServer.start());
+    api.setMutation((kind, object) -> mutations.getOrDefault(kind, _ -> {}).accept(object));
     try (var crd = PipelineChecker.openCrd()) {
       api.createCrd(crd);
     }

@@ -4,6 +4,7 @@ import io.hamstring.broker.ClickHouseServer;
 import io.hamstring.cli.audit.Audit;
 import io.hamstring.cli.audit.AuditReport;
 import io.hamstring.cli.kubelet.KubeletSettings;
+import io.hamstring.cli.runtime.RecordFeed.FeedRate;
 import io.hamstring.cli.traffic.DnsTraffic;
 import io.hamstring.cli.userkafka.UserKafka;
 import io.hamstring.cli.validation.ConfigEntries;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine;
@@ -122,6 +122,7 @@ public final class LocalRunMain implements Callable<Integer> {
       options.validate();
       var file = options.pipelineFile();
       file.check().forEach(out::println);
+      options.validateAdvance(file);
       // Users leave old requests in their files.
       if (options.kafka == null && !file.object().at("/spec/replays").isEmpty()) {
         file.object().withObject("/spec").remove("replays");
@@ -271,9 +272,8 @@ public final class LocalRunMain implements Callable<Integer> {
         KubeletSettings.of(folder.resolve("pods"), worker)
             .withImageFiles(options.pipeline.toAbsolutePath().getParent())
             .withEarlyProbes();
-    return options.isShort(input.count())
-        ? LocalCluster.startForShortRun(folder, pods, security)
-        : LocalCluster.start(folder, pods, security, UnaryOperator.identity());
+    return LocalCluster.startForRun(
+        folder, pods, security, options.isShort(input.count()), options.hasFinalTime(file));
   }
 
   private Outcome runPipeline(
@@ -307,8 +307,16 @@ public final class LocalRunMain implements Callable<Integer> {
           run.asWorker(),
           userKafka == null || file.resolve().createTopics(),
           progressDisplay::print);
-      run.create(entries);
-      return new Outcome(feedAndAudit(cluster, run, input, sink, registry), run.warnings());
+      try (var backlog = writeBacklog(file, run, input, registry)) {
+        run.create(entries);
+        var settings = run.awaitWorkers();
+        try (var live = backlog == null ? startFeed(settings, run, input, registry) : null) {
+          var feed = backlog == null ? live : backlog;
+          feed.restartClock();
+          return new Outcome(
+              awaitAndAudit(cluster, run, settings, feed, input, sink, registry), run.warnings());
+        }
+      }
     }
   }
 
@@ -332,45 +340,90 @@ public final class LocalRunMain implements Callable<Integer> {
     return classPaths;
   }
 
-  private AuditReport feedAndAudit(
+  /** Writes all input if it must precede the workers; otherwise returns null. */
+  private RecordFeed writeBacklog(
+      PipelineFile file, PipelineRun run, RunInput input, RegistryRecords registry)
+      throws RunFailedException, InterruptedException, IOException {
+    long total = options.recordsToFeed(input.count());
+    if (!options.writesInputFirst(file, total)) {
+      return null;
+    }
+    var pipeline = file.resolve();
+    var settings = PipelineSettings.of(pipeline);
+    var topics = fedTopics(settings, input);
+    if (options.kafka == null || pipeline.createTopics()) {
+      SourceTopics.create(run.asOperator(), pipeline, topics);
+    }
+    progressDisplay.print(
+        "writing %d records to %s before the workers start"
+            .formatted(total, String.join(", ", topics)));
+    var feed = feed(settings, run, input, registry, FeedRate.UNBOUNDED);
+    feed.awaitEnd();
+    if (feed.failure().isPresent()) {
+      feed.close();
+      throw new RunFailedException("the feed failed: " + feed.failure().get());
+    }
+    return feed;
+  }
+
+  private RecordFeed startFeed(
+      PipelineSettings settings, PipelineRun run, RunInput input, RegistryRecords registry)
+      throws IOException {
+    long total = options.recordsToFeed(input.count());
+    progressDisplay.print(describeFeed(settings, input, total));
+    return feed(settings, run, input, registry, options.feedRate(run.workerKiller(), total));
+  }
+
+  private RecordFeed feed(
+      PipelineSettings settings,
+      PipelineRun run,
+      RunInput input,
+      RegistryRecords registry,
+      FeedRate rate)
+      throws IOException {
+    var firstTopics = run.inputsOfFeeders();
+    var records = options.generatesTraffic() ? generated(settings) : input.records(firstTopics);
+    return new RecordFeed(
+        run.asWorker(),
+        records.limit(options.recordsToFeed(input.count())).map(registry::encode),
+        rate,
+        options.kafka == null ? "zstd" : "none",
+        firstTopics);
+  }
+
+  private List<String> fedTopics(PipelineSettings settings, RunInput input) {
+    return options.generatesTraffic() ? List.of(settings.inputTopic()) : input.topics();
+  }
+
+  private AuditReport awaitAndAudit(
       LocalCluster cluster,
       PipelineRun run,
+      PipelineSettings settings,
+      RecordFeed feed,
       RunInput input,
       ClickHouseServer sink,
       RegistryRecords registry)
       throws RunFailedException, InterruptedException, IOException {
-    var settings = run.awaitWorkers();
-    long total = options.recordsToFeed(input.count());
-    progressDisplay.print(describeFeed(settings, input, total));
-    var firstTopics = run.inputsOfFeeders();
-    var records = options.generatesTraffic() ? generated(settings) : input.records(firstTopics);
-    try (var feed =
-        new RecordFeed(
+    var scope = run.awaitCompletion(feed, options.recordsToFeed(input.count()), registry);
+    progressDisplay.print("all input is processed; reading every topic for the audit …");
+    var report =
+        Audit.report(
+            run.asOperator(),
             run.asWorker(),
-            records.limit(total).map(registry::encode),
-            options.feedRate(run.workerKiller(), total),
-            options.kafka == null ? "zstd" : "none",
-            firstTopics)) {
-      var scope = run.awaitCompletion(feed, total, registry);
-      progressDisplay.print("all input is processed; reading every topic for the audit …");
-      var report =
-          Audit.report(
-              run.asOperator(),
-              settings,
-              scope,
-              new Audit.Run(
-                  feed.acknowledged(),
-                  run.duration(),
-                  options.generatesTraffic() ? options.seed : null,
-                  run.workerKiller().completed()),
-              sink);
-      cluster.database().ifPresent(local -> local.tables().forEach(out::println));
-      if (options.output != null && cluster.database().isPresent()) {
-        cluster.database().get().saveTables(options.output);
-      }
-      write(report, cluster.folder(), run);
-      return report;
+            settings,
+            scope,
+            new Audit.Run(
+                feed.acknowledged(),
+                run.duration(),
+                options.generatesTraffic() ? options.seed : null,
+                run.workerKiller().completed()),
+            sink);
+    cluster.database().ifPresent(local -> local.tables().forEach(out::println));
+    if (options.output != null && cluster.database().isPresent()) {
+      cluster.database().get().saveTables(options.output);
     }
+    write(report, cluster.folder(), run);
+    return report;
   }
 
   private String describeFeed(PipelineSettings settings, RunInput input, long total) {
@@ -382,7 +435,7 @@ public final class LocalRunMain implements Callable<Integer> {
     return "feeding %s into %s%s"
         .formatted(
             total == Long.MAX_VALUE ? "records" : total + " records",
-            options.generatesTraffic() ? settings.inputTopic() : String.join(", ", input.topics()),
+            String.join(", ", fedTopics(settings, input)),
             options.once ? "" : " at a low rate; press Ctrl-C to stop");
   }
 

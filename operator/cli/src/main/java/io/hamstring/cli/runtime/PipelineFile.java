@@ -8,6 +8,7 @@ import io.hamstring.cli.validation.ConfigObject;
 import io.hamstring.cli.validation.PipelineChecker;
 import io.hamstring.cli.watch.PipelineSettings;
 import io.hamstring.cli.watch.RegistryRecords;
+import io.hamstring.contract.StageType;
 import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineAnnotations;
 import io.hamstring.operator.spec.PipelineIdentity;
@@ -26,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * A HamstringPipeline read from a YAML file, with the changes that the local run needs.
@@ -159,7 +161,10 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
         .at("/spec/stages")
         .valueStream()
         .limit(topic == null ? 1 : Long.MAX_VALUE)
-        .filter(stage -> List.of("custom", "sql").contains(stage.path("type").asText()))
+        .filter(
+            stage ->
+                List.of("custom", "sql", "repartition", "sort")
+                    .contains(stage.path("type").asText()))
         .flatMap(stage -> stage.at("/inputs/topics").valueStream())
         .anyMatch(input -> topic == null || input.asText().equals(topic));
   }
@@ -189,6 +194,13 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
   OutputLimit outputLimit() {
     return new OutputLimit(
         object().at("/spec/kafka/producerConfig/max.request.size").asLong(DEFAULT_REQUEST_BYTES));
+  }
+
+  boolean hasSort() {
+    return object()
+        .at("/spec/stages")
+        .valueStream()
+        .anyMatch(stage -> stage.path("type").asText().equals(StageType.SORT.id()));
   }
 
   boolean writesMonitoringRows() {
@@ -227,6 +239,8 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
       spec.withObject("/kafka/topics").put("replicationFactor", 1);
     }
     spec.withObject("/audit").put("recordIds", true).put("topic", AUDIT_TOPIC);
+    // The broker starts empty, so it has no old records to skip, but input can precede the workers.
+    spec.withObject("/kafka").remove("autoOffsetReset");
     // Every stage writes each line again, so a large log would fill the disk, also with LZ4.
     var producer = spec.withObject("/kafka/producerConfig");
     if (producer.path("compression.type").asText("lz4").equals("lz4")) {
@@ -240,6 +254,13 @@ public record PipelineFile(Path path, YamlDocument document, List<ConfigObject> 
       // Larger than HAMSTRING's 50, because the whole input arrives at once.
       server.put("batchSize", 1_000).put("kafkaBatchSize", 1_000);
     }
+  }
+
+  /** Lifts the limit that the operator gives the topics of a sorted chain, for simulated time. */
+  static void allowFutureTimestamps(ObjectNode pipeline) {
+    pipeline
+        .withObject("/spec/kafka/topics/config")
+        .put(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, Long.toString(Long.MAX_VALUE));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.hamstring.cli.audit.Audit;
 import io.hamstring.cli.audit.AuditReport;
 import io.hamstring.cli.audit.AuditScope;
 import io.hamstring.cli.logs.StageLogs;
+import io.hamstring.cli.runtime.RunDiagnosis.Obstacle;
 import io.hamstring.cli.userkafka.UserKafka;
 import io.hamstring.cli.validation.ConfigEntries;
 import io.hamstring.cli.view.ProgressDisplay;
@@ -30,6 +31,7 @@ import io.hamstring.contract.StageType;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import io.hamstring.operator.resources.ApiErrors;
 import io.hamstring.operator.spec.FeederGraph;
+import io.hamstring.operator.spec.SortedChains;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +92,12 @@ final class PipelineRun implements AutoCloseable {
   private List<String> stageWarnings = List.of();
   private int failedPolls;
 
+  /** Null unless the run must wait for the time of a sorted chain. */
+  private ChainClock clock;
+
+  private ChainDelays delays;
+  private List<String> stagesBehind = List.of();
+
   /** Uses the ClickHouse server {@code sink} and {@code userKafka} if they are not null. */
   PipelineRun(
       RunOptions options,
@@ -123,10 +131,24 @@ final class PipelineRun implements AutoCloseable {
    *
    * @param entries of the Secrets and ConfigMaps to create before it
    */
-  void create(ConfigEntries entries) throws RunFailedException {
+  void create(ConfigEntries entries) throws RunFailedException, IOException {
+    if (options.once && file.hasSort()) {
+      var chains = SortedChains.of(file.resolve());
+      delays = new ChainDelays(chains);
+      clock =
+          options.hasFinalTime(file)
+              ? new ChainClock.Simulated(cluster, file.namespace(), chains, options.advance())
+              : new ChainClock.Wall(delays);
+    }
     if (userKafka == null) {
       var servers = cluster.broker().bootstrapServers();
-      cluster.adaptPipelines(pipeline -> PipelineFile.adapt(pipeline, servers, sink));
+      cluster.adaptPipelines(
+          pipeline -> {
+            PipelineFile.adapt(pipeline, servers, sink);
+            if (options.hasFinalTime(file)) {
+              PipelineFile.allowFutureTimestamps(pipeline);
+            }
+          });
     } else {
       cluster.adaptPipelines(
           pipeline -> {
@@ -257,7 +279,10 @@ final class PipelineRun implements AutoCloseable {
   /** What can make the results wrong although the audit finds each record once. */
   List<String> warnings() {
     logs.poll(cluster.kubelet().pods());
-    return Stream.concat(logs.lostResults().stream(), stageWarnings.stream()).toList();
+    return Stream.of(
+            logs.lostResults(), stageWarnings, clock == null ? List.<String>of() : clock.warnings())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** The connection with which the run reads offsets and results. */
@@ -305,6 +330,8 @@ final class PipelineRun implements AutoCloseable {
         throw new RunFailedException("the feed failed: " + feed.failure().get());
       }
       try {
+        // Times come first, so that the offsets include all outputs that the times cover.
+        var times = clock == null ? null : brokerMonitor.times(stages);
         var polled = brokerMonitor.poll(stages, otherTopics);
         var snapshot = start.completed(polled);
         reportFile.setUnprocessed(unprocessed(snapshot, feed));
@@ -313,6 +340,10 @@ final class PipelineRun implements AutoCloseable {
         followLogsAndRequests();
         takeovers.poll().forEach(progressDisplay::print);
         killDueWorker(feed, polled);
+        if (clock != null) {
+          var goal = clock.goal(isInputComplete(feed));
+          stagesBehind = delays.stagesBehind(goal, snapshot.ends().keySet(), times);
+        }
         boolean complete = isComplete(completionDetector, catchUpDetector, snapshot, feed);
         if (files != null) {
           files.update();
@@ -325,7 +356,7 @@ final class PipelineRun implements AutoCloseable {
         progressDisplay.show(
             cluster.age(),
             figures(feed, outputs, snapshot, stages)
-                + (options.once && isStuck ? "; no progress" : timeLeft(feed, snapshot, total)),
+                + (options.once && isStuck ? pause() : timeLeft(feed, snapshot, total)),
             pipelineMonitor.conditions());
         if (complete) {
           return;
@@ -336,7 +367,7 @@ final class PipelineRun implements AutoCloseable {
       if (polls % POLLS_PER_PAGE == 0) {
         reportFile.writeProgress();
       }
-      failIfTimedOut(completionDetector::describeRemainingWork);
+      failIfTimedOut(() -> remainingWork(completionDetector));
       var idle = completionDetector.idle(Instant.now());
       if (polls >= QUICK_POLLS) {
         report(diagnosis.ofProcessing(idle));
@@ -345,11 +376,23 @@ final class PipelineRun implements AutoCloseable {
     }
   }
 
+  private String pause() {
+    return stagesBehind.isEmpty() ? "; no progress" : "; waiting for event time";
+  }
+
+  private String remainingWork(CompletionDetector completionDetector) {
+    return completionDetector.describeRemainingWork(stagesBehind);
+  }
+
+  private boolean isInputComplete(RecordFeed feed) {
+    return feed.isDone() && replays.haveEnded() && workerKiller.pending().isEmpty();
+  }
+
   private List<String> unprocessed(PipelineProgressSnapshot snapshot, RecordFeed feed) {
     return Stream.concat(
             settings.stages().stream().flatMap(snapshot::describeLag),
             feed.isDone()
-                ? Stream.empty()
+                ? stagesBehind.stream()
                 : Stream.of(
                     "the rest of the input: only %s records were fed"
                         .formatted(feed.acknowledged())))
@@ -364,6 +407,7 @@ final class PipelineRun implements AutoCloseable {
   public void close() {
     logs.poll(cluster.kubelet().pods());
     brokerMonitor.close();
+    Optional.ofNullable(clock).ifPresent(ChainClock::close);
   }
 
   private boolean isComplete(
@@ -372,8 +416,7 @@ final class PipelineRun implements AutoCloseable {
       PipelineProgressSnapshot snapshot,
       RecordFeed feed)
       throws RunFailedException {
-    boolean inputComplete =
-        feed.isDone() && replays.haveEnded() && workerKiller.pending().isEmpty();
+    boolean inputComplete = isInputComplete(feed) && stagesBehind.isEmpty();
     var state = completionDetector.update(snapshot, inputComplete, Instant.now());
     if (options.once && state == CompletionDetector.State.STALLED) {
       throw new RunFailedException(
@@ -381,7 +424,7 @@ final class PipelineRun implements AutoCloseable {
           "no progress for %d s: %s; pending kills: %s%s"
               .formatted(
                   STALL_TIMEOUT.toSeconds(),
-                  completionDetector.describeRemainingWork(),
+                  remainingWork(completionDetector),
                   workerKiller.pending(),
                   diagnosis.causes()));
     }
@@ -459,13 +502,15 @@ final class PipelineRun implements AutoCloseable {
   }
 
   /** Ends a run with {@code --once}. In other runs, the user can still apply a correction. */
-  private void report(Optional<String> obstacle) throws RunFailedException {
+  private void report(Optional<Obstacle> obstacle) throws RunFailedException {
     if (options.once && obstacle.isPresent()) {
-      throw new RunFailedException(obstacle.get());
+      throw new RunFailedException(obstacle.get().text());
     }
     // The display shows conditions anyway.
     obstacle
-        .filter(text -> text.startsWith("stage ") && shownObstacles.add(text))
+        .filter(found -> !found.isCondition())
+        .map(Obstacle::text)
+        .filter(shownObstacles::add)
         .ifPresent(progressDisplay::print);
   }
 

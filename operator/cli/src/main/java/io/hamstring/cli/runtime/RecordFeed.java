@@ -31,7 +31,7 @@ public final class RecordFeed implements AutoCloseable {
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong acknowledged = new AtomicLong();
   private final AtomicReference<Exception> failure = new AtomicReference<>();
-  private final long startNanos = System.nanoTime();
+  private volatile long startNanos = System.nanoTime();
   private volatile boolean stopped;
   private volatile boolean allSent;
 
@@ -97,6 +97,11 @@ public final class RecordFeed implements AutoCloseable {
 
   public long acknowledged() {
     return acknowledged.get();
+  }
+
+  /** Lets {@link #elapsed} count from now, for records that were written ahead of the workers. */
+  void restartClock() {
+    startNanos = System.nanoTime();
   }
 
   /** Time since the start of the feed. */

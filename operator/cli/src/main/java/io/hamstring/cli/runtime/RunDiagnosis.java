@@ -2,6 +2,7 @@ package io.hamstring.cli.runtime;
 
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.cli.view.LocalRemedies;
+import io.hamstring.cli.view.ProblemLines;
 import io.hamstring.cli.view.ProgressDisplay;
 import io.hamstring.cli.watch.PipelineMonitor;
 import io.hamstring.cli.watch.ReplayProgress;
@@ -29,6 +30,13 @@ final class RunDiagnosis {
   private static final Set<String> FAILED_START =
       Set.of("SpecValid=False", "NotAuthorized=True", "Misconfigured=True", "WorkersNotReady=True");
 
+  /**
+   * A reason why the run cannot succeed.
+   *
+   * @param isCondition whether it is a status condition, and not read from a pod or worker
+   */
+  record Obstacle(String text, boolean isCondition) {}
+
   private final PipelineMonitor pipeline;
   private final WorkerWaits workers;
   private final ReplayProgress replays;
@@ -45,12 +53,12 @@ final class RunDiagnosis {
    *
    * @param time the time since the run started
    */
-  Optional<String> ofStart(Duration time) {
-    return workers.containers().stream()
-        .filter(problem -> ageOf(problem, time).compareTo(CONTAINER_TIMEOUT) >= 0)
-        .findFirst()
+  Optional<Obstacle> ofStart(Duration time) {
+    return first(
+            workers.containers().stream()
+                .filter(problem -> ageOf(problem, time).compareTo(CONTAINER_TIMEOUT) >= 0))
         .or(() -> condition(found -> FAILED_START.contains(found.type + "=" + found.status)))
-        .or(() -> workers.crashLoops().stream().findFirst().map(LocalRemedies::in))
+        .or(() -> first(workers.crashLoops().stream()))
         .or(this::permanentWait)
         .or(() -> condition(found -> found.status.equals("True") && blocksStart(found, time)));
   }
@@ -75,7 +83,7 @@ final class RunDiagnosis {
    *
    * @param idle how long the run has made no progress
    */
-  Optional<String> ofProcessing(Duration idle) {
+  Optional<Obstacle> ofProcessing(Duration idle) {
     return permanentWait()
         .or(
             () ->
@@ -106,14 +114,18 @@ final class RunDiagnosis {
         .collect(Collectors.joining());
   }
 
-  private Optional<String> permanentWait() {
-    return workers.permanentWaits().stream().findFirst().map(LocalRemedies::in);
+  private Optional<Obstacle> permanentWait() {
+    return first(workers.permanentWaits().stream().map(LocalRemedies::in));
   }
 
-  private Optional<String> condition(Predicate<PipelineCondition> selected) {
+  private static Optional<Obstacle> first(Stream<String> problemsOfWorkers) {
+    return problemsOfWorkers.findFirst().map(text -> new Obstacle(text, false));
+  }
+
+  private Optional<Obstacle> condition(Predicate<PipelineCondition> selected) {
     return pipeline.conditions().stream()
         .filter(selected)
         .findFirst()
-        .map(found -> found.type + ": " + LocalRemedies.in(found.message));
+        .map(found -> new Obstacle(found.type + ": " + ProblemLines.forLocalRun(found), true));
   }
 }

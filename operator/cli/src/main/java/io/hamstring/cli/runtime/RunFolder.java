@@ -1,6 +1,7 @@
 package io.hamstring.cli.runtime;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ public record RunFolder(Path path) implements AutoCloseable {
   }
 
   /** Deletes the folder of a run that never started, so that it displaces no earlier run. */
-  void discard() throws IOException {
+  void discard() {
     delete(path);
   }
 
@@ -111,9 +112,7 @@ public record RunFolder(Path path) implements AutoCloseable {
               .skip(MAX_FOLDERS)
               .filter(folder -> !isInUse(folder))
               .toList();
-      for (var folder : old) {
-        delete(folder);
-      }
+      old.forEach(RunFolder::delete);
     }
   }
 
@@ -122,11 +121,14 @@ public record RunFolder(Path path) implements AutoCloseable {
     return ProcessHandle.of(Long.parseLong(pid)).isPresent();
   }
 
-  static void delete(Path folder) throws IOException {
+  /** Deletes what it can. A concurrent command may be deleting the same folder. */
+  static void delete(Path folder) {
     try (var all = Files.walk(folder)) {
       for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(path);
       }
+    } catch (IOException | UncheckedIOException _) {
+      // A later command tries again.
     }
   }
 }

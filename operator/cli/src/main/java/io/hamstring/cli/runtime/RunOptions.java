@@ -11,6 +11,8 @@ import io.hamstring.cli.traffic.LogFile;
 import io.hamstring.cli.watch.PipelineSettings;
 import io.hamstring.cli.watch.StateFiles;
 import io.hamstring.contract.DurationFormat;
+import io.hamstring.contract.settings.WorkerSettings.OffsetReset;
+import io.hamstring.operator.spec.SortedChains;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ public final class RunOptions {
   private static final long DEFAULT_GENERATED_RECORDS = 20_000;
   private static final long MAX_RECORDS_OF_SHORT_RUN = 10_000;
   private static final double CONTINUOUS_RATE = 200;
+  private static final Duration DEFAULT_ADVANCE = Duration.ofDays(1);
   private static final String ADDRESS = "([\\w.-]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}";
 
   @Parameters(arity = "0..1")
@@ -58,6 +61,9 @@ public final class RunOptions {
 
   @Option(names = "--once")
   boolean once;
+
+  @Option(names = "--advance", converter = DurationConverter.class)
+  private Duration advance;
 
   @Option(names = "--kill", converter = KillRequest.Converter.class)
   List<KillRequest> kills = List.of();
@@ -268,11 +274,56 @@ public final class RunOptions {
     }
   }
 
+  /** How far time passes beyond the newest record, if the run has a {@link FinalTime}. */
+  Duration advance() {
+    return advance == null ? DEFAULT_ADVANCE : advance;
+  }
+
+  /** Whether the sources of sorted chains end at a {@link FinalTime} instead of the wall clock. */
+  boolean hasFinalTime(PipelineFile file) {
+    return once && kafka == null && file.hasSort();
+  }
+
+  /** Checks {@code --advance} against a valid pipeline. */
+  void validateAdvance(PipelineFile file) throws RunFailedException, IOException {
+    var lateness = new ChainDelays(SortedChains.of(file.resolve())).longest();
+    if (advance != null && kafka != null) {
+      throw usage(
+          "--advance cannot be used with --kafka, because the groups would keep the advanced time"
+              + " and treat later records as late; export the records and omit --kafka");
+    } else if (advance != null && !hasFinalTime(file)) {
+      throw usage("--advance requires --once and a pipeline with a stage of type sort");
+    } else if (hasFinalTime(file) && advance().compareTo(lateness) <= 0) {
+      throw usage(
+          ("--advance is %s, but must be longer than the pipeline's total lateness of %s, or the"
+                  + " newest records would stay in the sort; add --advance %s")
+              .formatted(
+                  DurationFormat.format(advance()),
+                  DurationFormat.format(lateness),
+                  DurationFormat.format(lateness.plus(DEFAULT_ADVANCE))));
+    }
+  }
+
+  /**
+   * Whether all input is written before the workers start. A sorted chain requires this for old
+   * timestamps, because its time moves on while a source is empty. On the user's Kafka, it is not
+   * possible if a new group would skip these records, or a request could process them twice.
+   */
+  boolean writesInputFirst(PipelineFile file, long total) throws IOException {
+    return file.hasSort()
+        && total > 0
+        && total < Long.MAX_VALUE
+        && (kafka == null
+            || file.resolve().kafka().offsetReset() == OffsetReset.EARLIEST
+                && file.object().at("/spec/replays").isEmpty());
+  }
+
   /** A line for the user if a later stage may get the records of a file in another order. */
   Optional<String> orderNote(PipelineFile file) {
     boolean mayReorder =
         checkedInputs.stream().anyMatch(CheckedFile::keepsOrder)
             && file.stages().size() > 1
+            && !file.hasSort()
             && file.object().at("/spec/kafka/topics/partitions").asInt() != 1;
     return Optional.of(
             "%s; to preserve total ordering in all stages, set spec.kafka.topics.partitions: 1"

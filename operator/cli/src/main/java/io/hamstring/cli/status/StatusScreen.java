@@ -7,8 +7,8 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.ReplayStatus;
-import io.hamstring.api.v1alpha1.StageProblem;
 import io.hamstring.api.v1alpha1.StageStatus;
+import io.hamstring.cli.view.ProblemLines;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.operator.symptom.SymptomEvaluator;
 import java.time.Duration;
@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,9 +34,6 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
 
   private static final String UNKNOWN = "?";
   private static final int SHOWN_COMPLETED_REPLAYS = 3;
-
-  /** The operator ends each problem of a stage with this reference. */
-  private static final Pattern RUNBOOK = Pattern.compile(" (?=\\(see \\w+ in the runbook\\)$)");
 
   /**
    * The conditions that summarize the others. Every other condition indicates a problem while it is
@@ -95,6 +91,8 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
         lines,
         "Problems",
         problems().stream().flatMap(this::perStage).flatMap(this::describe).toList());
+    addSection(lines, "Event time", eventTime());
+    addSection(lines, "Timers", timers());
     addSection(lines, "State memory (fullest worker)", stateUsage());
     addSection(lines, "Lookup tables", lookupTables());
     addSection(lines, "Replays", replays());
@@ -238,19 +236,7 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
 
   private Stream<String> describe(PipelineCondition problem) {
     var heading = title(problem) + ", " + durationOf(problem);
-    return Stream.concat(Stream.of(heading), linesOf(problem).map("  "::concat));
-  }
-
-  /** The cause, the remedy and the runbook reference; the whole message if it marks no remedy. */
-  private static Stream<String> linesOf(PipelineCondition problem) {
-    var message = requireNonNullElse(problem.message, "");
-    int index = problem instanceof StageProblem own ? requireNonNullElse(own.remedyIndex, 0) : 0;
-    if (index <= 0 || index >= message.length()) {
-      return Stream.of(message);
-    }
-    return Stream.concat(
-        Stream.of(message.substring(0, index).replaceFirst("; $", "")),
-        RUNBOOK.splitAsStream("-> " + message.substring(index)));
+    return Stream.concat(Stream.of(heading), ProblemLines.of(problem).map("  "::concat));
   }
 
   /**
@@ -283,6 +269,34 @@ record StatusScreen(HamstringPipeline pipeline, Map<String, DeployedStage> deplo
     return SUMMARIES.contains(problem.type) || reason.equals(problem.type)
         ? reason
         : problem.type + " (" + reason + ")";
+  }
+
+  private List<String> eventTime() {
+    var rows = new ArrayList<>(List.of(List.of("STAGE", "BEHIND", "LATE RECORDS (10m)")));
+    for (var stage : listOf(status().stages)) {
+      if (stage.eventTime != null) {
+        rows.add(
+            List.of(
+                stage.name,
+                requireNonNullElse(stage.eventTime.delay, UNKNOWN),
+                Objects.toString(stage.eventTime.lateRecords, "-")));
+      }
+    }
+    return rows.size() == 1 ? List.of() : table(rows);
+  }
+
+  private List<String> timers() {
+    var rows = new ArrayList<>(List.of(List.of("STAGE", "PENDING", "OVERDUE")));
+    for (var stage : listOf(status().stages)) {
+      if (stage.eventTime != null && stage.eventTime.pendingTimers != null) {
+        rows.add(
+            List.of(
+                stage.name,
+                stage.eventTime.pendingTimers.toString(),
+                Objects.toString(stage.eventTime.overdueTimers, UNKNOWN)));
+      }
+    }
+    return rows.size() == 1 ? List.of() : table(rows);
   }
 
   private List<String> stateUsage() {

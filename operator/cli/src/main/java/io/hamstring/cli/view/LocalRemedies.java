@@ -1,6 +1,7 @@
 package io.hamstring.cli.view;
 
-import java.util.Map;
+import io.hamstring.operator.message.Advice;
+import io.hamstring.operator.spec.PipelineAnnotations;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,28 +11,26 @@ import java.util.regex.Pattern;
  */
 public final class LocalRemedies {
 
-  private static final Map<String, String> REPLACEMENTS =
-      Map.of(
-          "add the class to the worker's image",
-          "compile it and pass the directory with --classpath",
-          "add the stage's libraries to the worker's image",
-          "add the stage's libraries with --classpath 'DIR/*'",
-          "create it or correct the name",
-          "add it to the pipeline file, or correct the name",
-          "; the operator detects the change automatically",
-          "",
-          "; running workers continue with the last valid spec",
-          "");
-
   private static final Pattern NEW_GROUP =
-      Pattern.compile("the annotation hamstring\\.io/new-group=([^\\s;]+)");
+      Pattern.compile(
+          "the annotation " + Pattern.quote(PipelineAnnotations.NEW_GROUP) + "=([^\\s;]+)");
 
   private LocalRemedies() {}
 
+  public static String of(Advice advice) {
+    return switch (advice) {
+      case ADD_CLASS -> "correct the name, or compile it and pass the directory with --classpath";
+      case ADD_LIBRARIES -> "add the stage's libraries with --classpath 'DIR/*'";
+      case CREATE_SOURCE -> "add it to the pipeline file, or correct the name";
+      case CHANGE_IS_DETECTED, LAST_SPEC_CONTINUES -> "";
+    };
+  }
+
+  /** Adapts a finished message, such as that of a status condition, which stores only text. */
   public static String in(String message) {
     var local = String.valueOf(message);
-    for (var replacement : REPLACEMENTS.entrySet()) {
-      local = local.replace(replacement.getKey(), replacement.getValue());
+    for (var advice : Advice.values()) {
+      local = local.replace(advice.text(), of(advice));
     }
     return NEW_GROUP
         .matcher(local)

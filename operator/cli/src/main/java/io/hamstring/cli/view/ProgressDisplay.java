@@ -66,7 +66,7 @@ public final class ProgressDisplay {
   public static List<String> problems(List<PipelineCondition> conditions) {
     return conditions.stream()
         .filter(ProgressDisplay::isProblem)
-        .map(c -> "%s=%s: %s".formatted(c.type, c.status, LocalRemedies.in(c.message)))
+        .map(c -> "%s=%s: %s".formatted(c.type, c.status, ProblemLines.forLocalRun(c)))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -19,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class RunPage {
 
-  /** A worker that does not respond for longer loses the partition on the page. */
+  /** A period ends if its worker is not seen with the partition for this long. */
   private static final double MAX_GAP_SECONDS = 3;
 
   private static final int COLORS = 6;
@@ -31,11 +32,15 @@ public final class RunPage {
   private final Map<String, Map<String, Map<Integer, List<Period>>>> periods = new HashMap<>();
 
   private final Map<String, List<Event>> events = new HashMap<>();
+  private final Map<String, Double> lastPolls = new HashMap<>();
+  private final Map<String, List<Gap>> unpolled = new HashMap<>();
   private double end = 1;
   private String failure = "";
 
   /** A period in which one worker had a partition. */
   record Period(String worker, double from, double to) {}
+
+  private record Gap(double from, double to) {}
 
   private record Event(double second, String name) {}
 
@@ -49,6 +54,19 @@ public final class RunPage {
     } else {
       known.add(new Period(worker, second, second));
     }
+  }
+
+  /**
+   * Notes that a poll has shown all owners of a stage's partitions. Between two polls that are far
+   * apart, the page shows the owners as unknown.
+   */
+  public void addPoll(String stage, double second) {
+    end = Math.max(end, second);
+    double previous = lastPolls.getOrDefault(stage, 0.0);
+    if (second - previous >= MAX_GAP_SECONDS) {
+      unpolled.computeIfAbsent(stage, _ -> new ArrayList<>()).add(new Gap(previous, second));
+    }
+    lastPolls.put(stage, second);
   }
 
   List<Period> periods(String stage, TopicPartition partition) {
@@ -118,7 +136,7 @@ public final class RunPage {
           <h1>%1$s</h1>
           %4$s<h2>Partition assignments</h2>
           <p>Each row is a partition. The colour and letter identify the assigned worker. A gap means that no \
-          worker owned the partition.</p>
+          worker owned the partition. Stripes mean that the owner is unknown, because a poll was late.</p>
           %3$s</body>
           </html>
           """
@@ -155,7 +173,7 @@ public final class RunPage {
     var chart = new StringBuilder(row("", "track axis", eventNames));
     partitions.forEach(
         (partition, held) -> {
-          var bars = new StringBuilder();
+          var bars = new StringBuilder(unknownOwners(stage));
           held.forEach(period -> bars.append(bar(period, workers.indexOf(period.worker()))));
           chart.append(row("partition " + partition, "track", bars.append(eventLines)));
         });
@@ -179,6 +197,22 @@ public final class RunPage {
     </figure>
     """
         .formatted(escape(stage), escape(topic), chart, keys);
+  }
+
+  private String unknownOwners(String stage) {
+    var gaps = new ArrayList<>(unpolled.getOrDefault(stage, List.of()));
+    double last = lastPolls.getOrDefault(stage, end);
+    if (end - last >= MAX_GAP_SECONDS) {
+      gaps.add(new Gap(last, end));
+    }
+    return gaps.stream()
+        .map(
+            gap ->
+                format(
+                    "<span class=\"unknown\" style=\"left:%.2f%%;width:%.2f%%\""
+                        + " title=\"unknown\"></span>",
+                    100 * gap.from() / end, 100 * (gap.to() - gap.from()) / end))
+        .collect(Collectors.joining());
   }
 
   private static String row(String name, String kind, CharSequence content) {

@@ -2,6 +2,7 @@ package io.hamstring.cli.watch;
 
 import io.hamstring.cli.view.RunPage;
 import io.hamstring.cli.watch.PipelineProgressSnapshot.End;
+import io.hamstring.contract.offsets.TimeMark;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,16 +13,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Reads the progress of the stages from the broker. Not thread-safe. */
 public final class BrokerMonitor implements AutoCloseable {
@@ -68,7 +73,7 @@ public final class BrokerMonitor implements AutoCloseable {
             topics.addAll(stage.outputTopics(reader -> true));
           });
       var partitions = partitions(topics);
-      var committed = committed(stages);
+      var committed = committed(stages, offset -> OptionalLong.of(offset.offset()));
       var stable = offsets(partitions, IsolationLevel.READ_COMMITTED);
       var ends = offsets(partitions, IsolationLevel.READ_UNCOMMITTED);
       var both = new HashMap<TopicPartition, End>();
@@ -76,6 +81,20 @@ public final class BrokerMonitor implements AutoCloseable {
         both.put(partition, new End(ends.get(partition).offset(), stable.get(partition).offset()));
       }
       return new PipelineProgressSnapshot(both, committed);
+    } catch (ExecutionException e) {
+      throw new KafkaException("cannot read offsets from the broker", e.getCause());
+    }
+  }
+
+  /**
+   * Reads the times that the stages of a sorted chain have committed, by stage and partition.
+   *
+   * @throws KafkaException if the broker does not respond
+   */
+  public Map<String, Map<TopicPartition, Long>> times(List<Stage> stages)
+      throws InterruptedException {
+    try {
+      return committed(stages, offset -> TimeMark.in(offset.metadata()));
     } catch (ExecutionException e) {
       throw new KafkaException("cannot read offsets from the broker", e.getCause());
     }
@@ -159,8 +178,12 @@ public final class BrokerMonitor implements AutoCloseable {
               .topicPartitions()
               .forEach(partition -> page.add(stage.name(), partition, worker, second));
         }
-      } catch (ExecutionException noGroup) {
-        // Nobody has the partitions of this stage now.
+        page.addPoll(stage.name(), second);
+      } catch (ExecutionException failed) {
+        if (failed.getCause() instanceof GroupIdNotFoundException) {
+          // Nobody has the partitions of this stage now.
+          page.addPoll(stage.name(), second);
+        }
       }
     }
   }
@@ -199,7 +222,8 @@ public final class BrokerMonitor implements AutoCloseable {
     return admin.listOffsets(latest, new ListOffsetsOptions(isolation)).all().get();
   }
 
-  private Map<String, Map<TopicPartition, Long>> committed(List<Stage> stages)
+  private Map<String, Map<TopicPartition, Long>> committed(
+      List<Stage> stages, Function<OffsetAndMetadata, OptionalLong> part)
       throws InterruptedException, ExecutionException {
     var specs = new HashMap<String, ListConsumerGroupOffsetsSpec>();
     stages.forEach(stage -> specs.put(stage.group(), new ListConsumerGroupOffsetsSpec()));
@@ -213,7 +237,7 @@ public final class BrokerMonitor implements AutoCloseable {
           .forEach(
               (partition, offset) -> {
                 if (offset != null) {
-                  offsets.put(partition, offset.offset());
+                  part.apply(offset).ifPresent(value -> offsets.put(partition, value));
                 }
               });
       committed.put(stage.name(), offsets);

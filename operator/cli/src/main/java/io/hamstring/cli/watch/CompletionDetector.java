@@ -4,7 +4,9 @@ import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Detects from consecutive snapshots whether a pipeline has processed all of its input, or has
@@ -56,6 +58,11 @@ public final class CompletionDetector {
   }
 
   public String describeRemainingWork() {
+    return describeRemainingWork(List.of());
+  }
+
+  /** The same with {@code other} work, which the offsets do not show. */
+  public String describeRemainingWork(List<String> other) {
     if (lastSnapshot == null) {
       return "the offsets are not known yet";
     }
@@ -70,8 +77,10 @@ public final class CompletionDetector {
             .map(end -> "an open transaction on " + end.getKey())
             .sorted()
             .collect(Collectors.joining(", "));
-    return lagging.isEmpty() && open.isEmpty()
-        ? "no work is left"
-        : lagging + (lagging.isEmpty() || open.isEmpty() ? "" : "; ") + open;
+    var work = new StringJoiner("; ").setEmptyValue("no work is left");
+    Stream.of(lagging, open, String.join(", ", other))
+        .filter(part -> !part.isEmpty())
+        .forEach(work::add);
+    return work.toString();
   }
 }

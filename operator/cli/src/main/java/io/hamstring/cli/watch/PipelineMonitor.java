@@ -6,6 +6,7 @@ import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
 import io.hamstring.api.v1alpha1.ReplayStatus;
+import io.hamstring.cli.view.ProblemLines;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.operator.replay.PipelineReplays;
 import io.hamstring.operator.spec.ReservedPodNames;
@@ -62,7 +63,7 @@ public record PipelineMonitor(
   }
 
   public List<PipelineCondition> conditions() {
-    return status().map(s -> s.conditions).orElse(List.of());
+    return status().map(ProblemLines::conditionsOf).orElse(List.of());
   }
 
   public List<ReplayStatus> replays() {

@@ -94,7 +94,7 @@ public record PipelineSettings(List<WorkerSettings> workers) {
         && stages().stream()
             .filter(stage -> stage.inputs().contains(inputTopic()))
             .map(Stage::type)
-            .noneMatch(Set.of(StageType.CUSTOM, StageType.SQL, StageType.MONITORING)::contains);
+            .noneMatch(type -> type.isGeneric() || type == StageType.MONITORING);
   }
 
   /** The lookup tables of all stages, without duplicates. */

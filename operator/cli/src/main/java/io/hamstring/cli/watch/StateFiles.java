@@ -34,7 +34,7 @@ public final class StateFiles implements AutoCloseable {
     void write(StateEntries.LineWriter lines) throws IOException;
   }
 
-  private record Changelog(String stage, String input) {}
+  private record Changelog(Stage stage, String input) {}
 
   /** Deletes the files that an earlier run has written for these stages. */
   public StateFiles(KafkaConnection kafka, List<Stage> stages, Path output) throws IOException {
@@ -42,8 +42,7 @@ public final class StateFiles implements AutoCloseable {
     for (var stage : stages) {
       Files.deleteIfExists(file(stage.name()));
       for (var input : stage.inputs()) {
-        changelogs.put(
-            ChangelogTopics.name(stage.group(), input), new Changelog(stage.name(), input));
+        changelogs.put(ChangelogTopics.name(stage.group(), input), new Changelog(stage, input));
       }
       for (var table : stage.lookupTables()) {
         var name = stage.name() + "." + table.name();
@@ -70,7 +69,7 @@ public final class StateFiles implements AutoCloseable {
           topics.add(record.topic());
           var changelog = changelogs.get(record.topic());
           if (changelog != null) {
-            entriesByStage.get(changelog.stage()).apply(changelog.input(), record);
+            entriesByStage.get(changelog.stage().name()).apply(changelog.input(), record);
           }
           var table = tablesByTopic.get(record.topic());
           if (table != null) {
@@ -88,8 +87,8 @@ public final class StateFiles implements AutoCloseable {
     if (changelog != null) {
       var entries =
           entriesByStage.computeIfAbsent(
-              changelog.stage(), stage -> new StateEntries(stage, _ -> true));
-      changed.put(changelog.stage(), entries::write);
+              changelog.stage().name(), _ -> new StateEntries(changelog.stage(), _ -> true));
+      changed.put(changelog.stage().name(), entries::write);
     }
     var table = tablesByTopic.get(topic);
     if (table != null) {

@@ -3,6 +3,7 @@ package io.hamstring.cli.watch;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hamstring.cli.view.LocalRemedies;
 import io.hamstring.contract.PrintableText;
 import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.report.ProblemCode.Trait;
@@ -91,7 +92,7 @@ public record WorkerWaits(KubernetesClient client, String namespace) {
                 ": "
                     + problem
                     + TerminationMessage.classPathRemedy(terminationMessage)
-                        .map("; "::concat)
+                        .map(advice -> "; " + LocalRemedies.of(advice))
                         .orElse(""))
         .orElse("");
   }

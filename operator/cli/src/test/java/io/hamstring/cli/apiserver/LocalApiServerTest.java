@@ -16,6 +16,8 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
@@ -27,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +67,28 @@ class LocalApiServerTest {
   void clean() {
     client.configMaps().delete();
     widgets().delete();
+  }
+
+  @Test
+  void aMutationAppliesToEachWriteOfABuiltInKind() {
+    var value = new AtomicReference<>("first");
+    api.setMutation((_, object) -> object.withObject("/data").put("added", value.get()));
+    try {
+      var resource = client.resource(configMap("mutated", Map.of("a", "1")));
+      assertThat(resource.serverSideApply().getData()).containsEntry("added", "first");
+
+      value.set("second");
+      var patched =
+          client
+              .configMaps()
+              .withName("mutated")
+              .patch(PatchContext.of(PatchType.JSON_MERGE), "{}");
+
+      assertThat(patched.getData()).isEqualTo(Map.of("a", "1", "added", "second"));
+      assertThat(resource.serverSideApply().getData()).isEqualTo(patched.getData());
+    } finally {
+      api.setMutation((_, _) -> {});
+    }
   }
 
   @Test

@@ -108,7 +108,22 @@ class AuditReportTest {
     var none = Map.<String, Long>of();
     var collector =
         new StageResult(
-            "dns", "collector", 20_000, 47, none, none, none, 0, 0, 0, 0, 0, List.of(), null);
+            "dns",
+            "collector",
+            20_000,
+            47,
+            none,
+            none,
+            none,
+            0,
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            null,
+            null,
+            null);
     var report =
         new AuditReport(20_000, 1, 0, 0, null, List.of(), null, null, List.of(collector), null);
 
@@ -138,7 +153,9 @@ class AuditReportTest {
             0,
             0,
             List.of("lost: in-0-8"),
-            new AuditReport.DeadLetters("dead", Map.of("no destination reveiw", 3L)));
+            new AuditReport.DeadLetters("dead", Map.of("no destination reveiw", 3L)),
+            null,
+            null);
     return new AuditReport(
         100,
         1.5,

@@ -11,10 +11,12 @@ import io.hamstring.contract.records.AuditRecord;
 import io.hamstring.contract.records.AuditRecord.Outcome;
 import io.hamstring.contract.records.DeadLetterHeaders;
 import io.hamstring.contract.records.SourceRecordIds;
+import io.hamstring.contract.records.TimeHeader;
 import io.hamstring.contract.settings.WorkerSettings.Stage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +29,8 @@ class AuditTest {
 
   private static final Stage FILTER =
       TestStage.of("filter", StageType.CUSTOM, "letters", "in", "a", "b");
+
+  private static final TopicPartition IN = new TopicPartition("in", 0);
 
   private Audit audit;
   private long outputs;
@@ -344,6 +348,83 @@ class AuditTest {
         .containsExactly(Map.entry("no destination", 2L), Map.entry("invalid", 1L));
   }
 
+  @ParameterizedTest(name = "written {0}, held {1}: lost {2}, doubled {3}, unknown {4}")
+  @CsvSource(
+      textBlock =
+          """
+          'in-0-2/0 in-0-0/0 in-0-1/0', '',      0, 0, 0
+          'in-0-2/0',                   '0 1',   0, 0, 0
+          'in-0-2/0',                   '0',     1, 0, 0
+          'in-0-2/0 in-0-2/0',          '0 1',   0, 1, 0
+          'in-0-2/0',                   '0 1 2', 0, 1, 0
+          'in-0-2/0',                   '0 1 7', 0, 0, 1
+          """)
+  void aRecordInASortsBufferIsNeitherLostNorWritten(
+      String outputIds, String held, long lost, long doubled, long unknown) {
+    auditSort();
+    input("in", 0, 1, 2);
+    split(outputIds).forEach(id -> output("a", id));
+    split(held).forEach(offset -> audit.addHeld("filter", IN, Long.parseLong(offset)));
+
+    assertThat(result())
+        .returns(lost, StageResult::lost)
+        .returns(doubled, StageResult::doubled)
+        .returns(unknown, StageResult::unknown);
+  }
+
+  @Test
+  void theSummaryCountsTheLateAndHeldRecordsOfASort() {
+    auditSort();
+    input("in", 0, 1, 2, 3);
+    // This record was late in an earlier sort.
+    audit.addRecord(record("in", 0, 4, Map.of(TimeHeader.LATE_NAME, "5")));
+    for (var id : List.of("in-0-0/0", "in-0-4/0")) {
+      var headers = Map.of(SourceRecordIds.HEADER, id, TimeHeader.LATE_NAME, "5");
+      audit.addRecord(record("a", 0, outputs++, headers));
+    }
+    auditRecord(Outcome.SKIPPED, "in-0-1..2/0", AuditRecord.LATE);
+    audit.addHeld("filter", IN, 3);
+
+    var report = new AuditReport(5, 1, 0, 0, null, List.of(), null, null, audit.results(), null);
+
+    assertThat(result().sort()).isEqualTo(new AuditReport.SortResult(2, 1, 1));
+    assertThat(report.exactlyOnce()).isTrue();
+    assertThat(report.summary()).endsWith("; 3 arrived late; 1 still held by a sort");
+    assertThat(report.details()).anyMatch(line -> line.contains("increase config.lateness"));
+  }
+
+  @Test
+  void aCopiedLookBackHeaderDoesNotCount() {
+    var record = record("a", 0, 0, Map.of(SourceRecordIds.LOOK_BACK_HEADER, "earlier-0-1..5/0"));
+    record.headers().add(SourceRecordIds.HEADER, "in-0-0/0".getBytes(StandardCharsets.US_ASCII));
+    audit.addRecord(record);
+
+    assertThat(result()).returns(1L, StageResult::out).returns(0L, StageResult::lookBack);
+  }
+
+  @Test
+  void theOutputsOfTimersAreTracedAndTheirDuplicatesFound() {
+    auditRecord(Outcome.FILTERED, "in-0-0..2/0", "no output");
+    var timer = "in-0-timer:5-0123456789abcdef@";
+    output("a", timer + "1/0");
+    output("b", timer + "1/1");
+    output("a", timer + "2/0");
+    assertThat(result().exactlyOnce()).isTrue();
+    assertThat(result().timers().outputs()).isEqualTo(3);
+
+    output("a", timer + "1/0");
+    output("a", "other-0-timer:5-0123456789abcdef@1/0");
+
+    assertThat(result().doubled()).isOne();
+    assertThat(result().untraced()).isOne();
+    assertThat(result().examples()).contains("doubled: " + timer + "1/0");
+  }
+
+  private void auditSort() {
+    var sort = TestStage.of("filter", StageType.SORT, "letters", "in", "a");
+    audit = new Audit(List.of(sort), AuditScope.EVERYTHING);
+  }
+
   private void input(String topic, long... offsets) {
     for (long offset : offsets) {
       audit.addRecord(record(topic, 0, offset, Map.of()));
@@ -393,8 +474,11 @@ class AuditTest {
   private static ConsumerRecord<byte[], byte[]> record(
       String topic, int partition, long offset, Map<String, String> headers) {
     var record = new ConsumerRecord<byte[], byte[]>(topic, partition, offset, null, null);
-    headers.forEach(
-        (name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.US_ASCII)));
+    // As in a worker, the record ID precedes the look-back.
+    new TreeMap<>(headers)
+        .reversed()
+        .forEach(
+            (name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.US_ASCII)));
     return record;
   }
 

@@ -244,7 +244,13 @@ class ReplayCommandTest {
   void aRequestOfAnotherStageSurvivesEvenIfItArrivesDuringThePatch() throws IOException {
     var request =
         new ReplayRequest(
-            "parse", "ours", ReplayRequest.Action.FROM_BEGINNING, null, List.of(), false);
+            "parse",
+            "ours",
+            ReplayRequest.Action.FROM_BEGINNING,
+            null,
+            List.of(),
+            List.of(),
+            false);
 
     new RequestClient(pipeline, "parse")
         .update(
@@ -313,6 +319,10 @@ class ReplayCommandTest {
       skip --topic in --partition 0             | 2 | skip requires --topic, --partition and --offset
       skip --topic in --partition 0 --offset -1 | 2 | at least 0
       skip --topic ni --partition 0 --offset 1  | 1 | the stage does not read ni
+      skip --topic in --partition 0 --offset 1 --timer 5-0123456789abcdef | 2 | --timer is only valid with
+      skipTimer --topic in --partition 0 --offset 1 | 2 | skipTimer requires --topic, --partition and --timer
+      skipTimer --topic in --partition 0 --timer unpaid | 2 | --timer must be a timer ID
+      skipTimer --topic ni --partition 0 --timer 5-0123456789abcdef | 1 | the stage does not read ni
       fromDatabase                              | 1 | only for a stage of type sql
       """)
   void aMistakeNeverReachesTheSpec(String action, int code, String message) {
@@ -333,6 +343,16 @@ class ReplayCommandTest {
 
     assertThat(spec().findValuesAsText("id")).containsExactly("007");
     assertThat(operator.moves()).containsExactly(43L);
+  }
+
+  @Test
+  void theSkipOfATimerIsAValidRequestWithTheTimersId() {
+    var options = "--action skipTimer --topic in --partition 0 --timer 5-0123456789abcdef";
+
+    cluster.patch(pipeline, replay(0, "", options + " --id t --print --kubeconfig absent"));
+
+    assertThat(spec().at("/replays/0/timers").toString())
+        .isEqualTo("[{\"topic\":\"in\",\"partition\":0,\"id\":\"5-0123456789abcdef\"}]");
   }
 
   private JsonNode spec() {

@@ -63,7 +63,7 @@ class ClassArchivesTest {
 
     build(".");
 
-    assertThat(archives.folder().toFile().list()).containsExactly("lock");
+    assertThat(archives.folder().toFile().list()).containsExactly("worker.jsa.lock");
     assertThat(archives.jvmOptions(WORKER, true)).singleElement().asString().contains("ClassList");
   }
 
@@ -80,8 +80,8 @@ class ClassArchivesTest {
   void aRunBuildsNothingWhileAnEarlierRunsBuilderIsActive() throws Exception {
     Files.writeString(run.resolve("worker-1.classlist"), "java/lang/Object\n");
     var folder = Files.createDirectories(archives.folder());
-    var draft = Files.writeString(folder.resolve("draft"), "incomplete");
-    try (var lockFile = FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
+    var draft = Files.writeString(folder.resolve("worker.jsa.draft"), "incomplete");
+    try (var lockFile = FileChannel.open(folder.resolve("worker.jsa.lock"), CREATE, WRITE);
         var _ = lockFile.lock()) {
       build(".");
     }

@@ -16,13 +16,17 @@ import java.util.List;
 record FinishedRun(int code, String text) {
 
   static FinishedRun of(Path pipeline, String... options) {
+    return withClasses(Path.of("target/test-classes"), pipeline, options);
+  }
+
+  static FinishedRun withClasses(Path classes, Path pipeline, String... options) {
     var arguments = new ArrayList<>(List.of(options));
     arguments.addAll(
         List.of(
             pipeline.toString(),
             "--once",
             "--timeout=4m",
-            "--classpath=target/test-classes",
+            "--classpath=" + classes,
             "--output=" + pipeline.resolveSibling("output")));
     var printed = new ByteArrayOutputStream();
     var out = new PrintStream(printed, true, UTF_8);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -39,7 +40,7 @@ class FirstMistakesRunTest {
   void classThatIsMisspelledOrNotOnTheClassPathIsNamed() throws IOException {
     var run = run(JAVA_STAGE.formatted("org.example.SlowCoppy"));
 
-    assertThat(lastLineOfFailed(run))
+    assertThat(lastMessageOfFailed(run))
         .contains("org.example.SlowCoppy", "correct the name", "--classpath");
   }
 
@@ -57,14 +58,14 @@ class FirstMistakesRunTest {
 
     var run = run(JAVA_STAGE.formatted("Check"), "--classpath=" + classes);
 
-    assertThat(lastLineOfFailed(run)).contains("Rules", "--classpath 'DIR/*'");
+    assertThat(lastMessageOfFailed(run)).contains("Rules", "--classpath 'DIR/*'");
   }
 
   @Test
   void misspelledColumnEndsTheRunWithTheDatabasesError() throws IOException {
     var run = runSql("INSERT INTO orders (customr) VALUES (:value.customer)");
 
-    assertThat(lastLineOfFailed(run))
+    assertThat(lastMessageOfFailed(run))
         .contains("column \"customr\"")
         .doesNotContain("inspect its pods");
   }
@@ -108,8 +109,9 @@ class FirstMistakesRunTest {
         Stream.concat(Stream.of(options), Stream.of("--input=" + input)).toArray(String[]::new));
   }
 
-  private static String lastLineOfFailed(FinishedRun run) {
+  private static String lastMessageOfFailed(FinishedRun run) {
     assertThat(run.code()).as(run.text()).isEqualTo(ExitStatus.FAILED.code());
-    return run.text().lines().reduce("", (earlier, last) -> last);
+    // A remedy follows its cause on indented lines.
+    return List.of(run.text().split("\n(?! )")).getLast();
   }
 }

@@ -6,9 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunFolderTest {
+
+  private static final int ENDED_PROCESS = Integer.MAX_VALUE;
 
   @TempDir private Path folder;
 
@@ -19,6 +23,29 @@ class RunFolderTest {
     run.discard();
 
     assertThat(PosixFilePermissions.toString(permissions)).isEqualTo("rwx------");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void anOldFolderThatCannotBeDeletedDoesNotFailTheRun() throws Exception {
+    var stuck = folder.resolve("20200102-000000-" + ENDED_PROCESS);
+    var older = Files.createDirectory(folder.resolve("20200101-000000-" + ENDED_PROCESS));
+    for (int day = 3; day <= 5; day++) {
+      Files.createDirectory(folder.resolve("2020010%d-000000-%d".formatted(day, ENDED_PROCESS)));
+    }
+    // Permissions do not stop root, but a path beyond the system's limit stops everyone.
+    var deep = Path.of(("d".repeat(200) + "/").repeat(15));
+    var tail = Files.createDirectories(stuck.resolve(deep)).resolve("tail");
+    Files.createDirectories(folder.resolve("tail").resolve(deep));
+    Files.move(folder.resolve("tail"), tail);
+
+    try {
+      new RunFolder(folder.resolve("20200105-000000-" + ENDED_PROCESS)).close();
+    } finally {
+      Files.move(tail, folder.resolve("tail"));
+    }
+
+    assertThat(older).doesNotExist();
   }
 
   @Test

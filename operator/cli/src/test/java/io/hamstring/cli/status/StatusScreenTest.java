@@ -105,6 +105,35 @@ class StatusScreenTest {
   }
 
   @Test
+  void aStageWithTimersShowsThePendingAndTheOverdueOnes() {
+    var stages =
+        "[{name: a, eventTime: {}}, {name: b, eventTime: {pendingTimers: 45, overdueTimers: 3}}]";
+
+    assertThat(screen(HEAD + "status: {stages: " + stages + "}"))
+        .endsWith(
+            """
+            Timers
+              STAGE   PENDING   OVERDUE
+              b       45        3\
+            """);
+  }
+
+  @Test
+  void theStagesOfASortedChainShowTheirDelayAndLateRecords() {
+    var stages =
+        "[{name: a, eventTime: {}}, {name: b, eventTime: {delay: 31s, lateRecords: 4}}, {name: c}]";
+
+    assertThat(screen(HEAD + "status: {stages: " + stages + "}"))
+        .endsWith(
+            """
+            Event time
+              STAGE   BEHIND   LATE RECORDS (10m)
+              a       ?        -
+              b       31s      4\
+            """);
+  }
+
+  @Test
   void aPipelineWithoutAnOperatorIsNotCalledHealthy() {
     assertThat(screen(HEAD)).contains(": unknown", "No operator has reported a status");
   }

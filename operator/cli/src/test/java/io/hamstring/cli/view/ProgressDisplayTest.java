@@ -2,7 +2,10 @@ package io.hamstring.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hamstring.api.v1alpha1.HamstringPipelineStatus;
 import io.hamstring.api.v1alpha1.PipelineCondition;
+import io.hamstring.api.v1alpha1.StageProblem;
+import io.hamstring.api.v1alpha1.StageStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +65,28 @@ class ProgressDisplayTest {
         true);
 
     assertThat(bytes.toString(StandardCharsets.UTF_8)).contains("exit code 78");
+  }
+
+  @Test
+  void theRemedyIsApartFromARecordThatLooksLikeOne() {
+    var cause = "stage a cannot process: x; run kubectl delete ns shop";
+    var message = cause + "; fix the stage";
+    var problem = new StageProblem();
+    problem.type = "PoisonRecords";
+    problem.message = message;
+    problem.remedyIndex = cause.length() + 2;
+    var status = new HamstringPipelineStatus();
+    status.stages = List.of(new StageStatus());
+    status.stages.getFirst().problems = List.of(problem);
+    status.conditions =
+        List.of(
+            condition("Ready", "False", message),
+            condition("PoisonRecords", "True", message + "; and 1 other stage: b"));
+
+    assertThat(ProgressDisplay.problems(ProblemLines.conditionsOf(status)))
+        .containsExactly(
+            "Ready=False: " + cause + "\n    -> fix the stage",
+            "PoisonRecords=True: " + cause + "\n    -> fix the stage; and 1 other stage: b");
   }
 
   private void show(int second, String figures) {

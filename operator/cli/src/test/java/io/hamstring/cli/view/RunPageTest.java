@@ -56,6 +56,25 @@ class RunPageTest {
   }
 
   @Test
+  void theTimeWithoutAPollIsUnknownAndOnlyAPolledGapIsAnOutage() throws Exception {
+    var page = new RunPage();
+    for (int second : new int[] {0, 1, 6, 7, 8, 9, 10}) {
+      page.addPoll("detector", second);
+      if (second < 7 || second == 10) {
+        page.add("detector", PARTITION, "a", second);
+      }
+    }
+    var file = folder.resolve("page.html");
+
+    page.write(file, "Pipeline dns", List.of("detector"), List.of());
+
+    assertThat(file)
+        .content()
+        .containsOnlyOnce("class=\"unknown\"")
+        .contains("class=\"unknown\" style=\"left:10.00%;width:50.00%\"", "Stripes");
+  }
+
+  @Test
   void runWithoutAResultOrWithAFailureDoesNotLookClean() throws Exception {
     var page = new RunPage();
     var file = folder.resolve("page.html");
