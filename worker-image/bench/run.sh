@@ -23,7 +23,7 @@ command -v "$java" >/dev/null 2>&1 || fail "no Java found; install JDK 25 or new
 up_to_date() {
   [ -f "$stamp" ] && [ -f "$path" ] || return 1
   set -- "$root/pom.xml"
-  for module in contract stage-api recovery broker test-fixtures kafka stage-support dns-traffic dns-stages clickhouse-sink jdbc spring-boot formats worker; do
+  for module in contract stage-api recovery broker test-fixtures kafka stage-support time-stages dns-traffic dns-stages clickhouse-sink jdbc spring-boot formats worker; do
     [ -d "$root/worker-image/$module/target/classes" ] || return 1
     set -- "$@" "$root/worker-image/$module/pom.xml" "$root/worker-image/$module/src/main"
   done

@@ -2,22 +2,13 @@ package io.hamstring.bench;
 
 import io.hamstring.bench.sql.FormatRuns;
 import io.hamstring.bench.sql.FormatRuns.Format;
-import io.hamstring.bench.sql.SqlRuns;
-import io.hamstring.bench.support.BenchBroker;
-import io.hamstring.broker.PostgresServer;
-import io.hamstring.formats.registry.RegistryException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * Measures {@code avro/json}: the throughput of a {@code sql} stage with Avro input, divided by its
@@ -27,10 +18,8 @@ import picocli.CommandLine.Spec;
     name = "avro",
     description =
         "Compares a sql stage that reads Avro with one that reads JSON. Fails if their rows"
-            + " differ, or if a worker needs more memory than a default pod has.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class AvroMain implements Callable<Integer> {
+            + " differ, or if a worker needs more memory than a default pod has.")
+final class AvroMain extends BenchCommand {
 
   private static final Ratio.Goal GOAL = new Ratio.Goal(0.7, true);
   private static final int POD_MEBIBYTES = 384;
@@ -42,28 +31,19 @@ final class AvroMain implements Callable<Integer> {
   @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
   private int rounds = 5;
 
-  @Spec private CommandSpec command;
-
   @Override
-  public Integer call() throws IOException, RegistryException, InterruptedException {
-    if (records < MIN_RECORDS || rounds < 1) {
-      throw new ParameterException(
-          command.commandLine(), "--records must be at least 50000, and --rounds at least 1");
-    }
-    if (PostgresServer.programs().isEmpty()) {
-      SqlMain.print("run.sh: install Debian's package postgresql");
-      return 1;
-    }
-    var folder = Files.createTempDirectory("hamstring-avro");
-    try (var broker = BenchBroker.start(BenchmarkMain.brokerOptions(folder));
-        var server = new PostgresServer(SqlRuns.PASSWORD);
-        var runs = new FormatRuns(broker, server, folder, records)) {
-      server.start();
-      runs.prepare();
-      return measure(runs) ? 0 : 1;
-    } finally {
-      BenchmarkMain.deleteAll(folder);
-    }
+  public Integer call() throws Exception {
+    require(
+        records >= MIN_RECORDS && rounds >= 1,
+        "--records must be at least 50000, and --rounds at least 1");
+    return SqlMain.withPostgres(
+        this,
+        (broker, server, folder) -> {
+          try (var runs = new FormatRuns(broker, server, folder, records)) {
+            runs.prepare();
+            return measure(runs);
+          }
+        });
   }
 
   /**

@@ -168,11 +168,11 @@ record Benchmark(BenchBroker broker, Path folder, int size, PrintStream out) {
         : new TransformCheck(input);
   }
 
-  private interface Measurement<R> {
+  interface Measurement<R> {
     R measure(Candidate candidate, Duration window) throws IOException;
   }
 
-  private static <R> List<RoundRunner.Entry<R>> entries(
+  static <R> List<RoundRunner.Entry<R>> entries(
       List<Candidate> candidates, Measurement<R> measurement) {
     return candidates.stream()
         .map(

@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
       StateTakeoverMain.class,
       RestoreMain.class,
       DistantTakeoverMain.class,
+      EventTimeMain.class,
       LargeStateMain.class,
       LookupMain.class,
       NewWorkerMain.class,

@@ -1,11 +1,9 @@
 package io.hamstring.bench;
 
 import io.hamstring.bench.support.BenchBroker;
-import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerRelay;
 import io.hamstring.contract.settings.WorkerSettings.GroupProtocol;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,12 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Prints the time of a {@link DistantTakeover} for each round trip and group protocol. */
-@Command(
-    name = "distance",
-    description = "Measures takeovers by a worker that is far from Kafka.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class DistantTakeoverMain implements Callable<Integer> {
+@Command(name = "distance", description = "Measures takeovers by a worker that is far from Kafka.")
+final class DistantTakeoverMain extends BenchCommand {
 
   @Option(names = "--round-trips", split = ",", description = "Round trips in milliseconds.")
   private List<Integer> roundTrips = List.of(0, 60, 150, 300);
@@ -33,23 +27,25 @@ final class DistantTakeoverMain implements Callable<Integer> {
   private int rounds = 5;
 
   @Override
-  public Integer call() throws IOException, InterruptedException, ExecutionException {
-    var threads = Executors.newCachedThreadPool();
-    var folder = Files.createTempDirectory("hamstring-distance");
+  public Integer call() throws Exception {
+
     // Shorten the heartbeat interval to speed up the benchmark. The interval affects only the time
     // until the assignment, which is not measured.
-    var options =
-        BrokerOptions.forTests(folder.resolve("broker"))
-            .with("group.consumer.heartbeat.interval.ms", "500");
-    try (var kafka = BenchBroker.start(options)) {
+    return withBroker(
+        folder -> testBroker(folder).with("group.consumer.heartbeat.interval.ms", "500"),
+        this::measure);
+  }
+
+  private boolean measure(BenchBroker kafka, Path folder) throws Exception {
+    var threads = Executors.newCachedThreadPool();
+    try {
       for (int millis : roundTrips) {
         measure(kafka, millis, folder, threads);
       }
+      return true;
     } finally {
       threads.shutdownNow();
-      BenchmarkMain.deleteAll(folder);
     }
-    return 0;
   }
 
   /**

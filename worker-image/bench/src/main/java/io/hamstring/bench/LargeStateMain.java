@@ -3,30 +3,21 @@ package io.hamstring.bench;
 import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.state.LargeStateRuns;
 import io.hamstring.bench.state.LargeStateRuns.Build;
-import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.ThisBuild;
 import io.hamstring.bench.support.WorkerJvm;
-import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.WorkerLauncher;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command line of {@link LargeStateRuns}. */
 @Command(
     name = "deduplicate",
-    description = "Measures a stateful stage with millions of keys. Requires 5 GiB of memory.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class LargeStateMain implements Callable<Integer> {
+    description = "Measures a stateful stage with millions of keys. Requires 5 GiB of memory.")
+final class LargeStateMain extends BenchCommand {
 
   private enum Part {
     RESTORE,
@@ -50,33 +41,28 @@ final class LargeStateMain implements Callable<Integer> {
       description = "Another compiled checkout to compare with.")
   private Path baseline;
 
-  @Spec private CommandSpec command;
-
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    if (keys < 10 || keys > LargeStateRuns.MAX_KEYS) {
-      throw new ParameterException(
-          command.commandLine(), "--keys must be between 10 and " + LargeStateRuns.MAX_KEYS);
-    }
+  public Integer call() throws Exception {
+    require(
+        keys >= 10 && keys <= LargeStateRuns.MAX_KEYS,
+        "--keys must be between 10 and " + LargeStateRuns.MAX_KEYS);
     var builds = builds();
-    var folder = Files.createTempDirectory("hamstring-deduplicate");
+
     // Suppress compaction, which would change the changelog between the builds' runs.
-    var options =
-        BrokerOptions.forTests(folder.resolve("broker")).with("log.cleaner.backoff.ms", "86400000");
-    try (var kafka = BenchBroker.start(options)) {
-      var runs = new LargeStateRuns(kafka, folder, builds, keys);
-      for (var part : parts) {
-        switch (part) {
-          case RESTORE -> runs.restore(rounds);
-          case REWIND -> runs.rewind();
-          case MEMORY -> runs.memory();
-          case CAPACITY -> runs.capacity();
-        }
-      }
-    } finally {
-      BenchmarkMain.deleteAll(folder);
-    }
-    return 0;
+    return withBroker(
+        folder -> testBroker(folder).with("log.cleaner.backoff.ms", "86400000"),
+        (kafka, folder) -> {
+          var runs = new LargeStateRuns(kafka, folder, builds, keys);
+          for (var part : parts) {
+            switch (part) {
+              case RESTORE -> runs.restore(rounds);
+              case REWIND -> runs.rewind();
+              case MEMORY -> runs.memory();
+              case CAPACITY -> runs.capacity();
+            }
+          }
+          return true;
+        });
   }
 
   private List<Build> builds() throws IOException {

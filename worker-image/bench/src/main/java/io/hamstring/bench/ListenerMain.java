@@ -3,14 +3,9 @@ package io.hamstring.bench;
 import io.hamstring.bench.sql.ListenerRuns;
 import io.hamstring.bench.sql.SqlRuns;
 import java.io.IOException;
-import java.sql.SQLException;
-import java.util.concurrent.Callable;
 import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * Measures {@code sink/listener}: the throughput of Hamstring's JDBC sink, divided by that of
@@ -19,10 +14,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "listener",
     description =
-        "Compares a sink that commits each record with Spring's listener container. Fails if rows are lost or duplicated.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class ListenerMain implements Callable<Integer> {
+        "Compares a sink that commits each record with Spring's listener container. Fails if rows are lost or duplicated.")
+final class ListenerMain extends BenchCommand {
 
   private static final Ratio.Goal GOAL = new Ratio.Goal(0.6, true);
   private static final int WARM_UP_ROUNDS = 2;
@@ -34,15 +27,12 @@ final class ListenerMain implements Callable<Integer> {
   @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
   private int rounds = 5;
 
-  @Spec private CommandSpec command;
-
   @Override
-  public Integer call() throws IOException, SQLException {
-    if (records < MIN_RECORDS || rounds < 1) {
-      throw new ParameterException(
-          command.commandLine(), "--records must be at least 1000, and --rounds at least 1");
-    }
-    return SqlMain.withServers(records, 1, this::measure);
+  public Integer call() throws Exception {
+    require(
+        records >= MIN_RECORDS && rounds >= 1,
+        "--records must be at least 1000, and --rounds at least 1");
+    return SqlMain.withServers(this, records, 1, this::measure);
   }
 
   private boolean measure(SqlRuns runs) throws IOException {

@@ -4,7 +4,6 @@ import static io.hamstring.bench.SqlMain.print;
 import static io.hamstring.bench.candidate.LookupCandidates.HASH_MAP;
 import static io.hamstring.bench.candidate.LookupCandidates.TABLE;
 
-import io.hamstring.bench.RoundRunner.Entry;
 import io.hamstring.bench.candidate.Candidate;
 import io.hamstring.bench.candidate.ClientSettings;
 import io.hamstring.bench.candidate.LookupCandidates;
@@ -88,13 +87,8 @@ record LookupBenchmark(
             Throughput::recordsPerSecond,
             (Throughput run) -> Benchmark.format("%,12.0f records/s", run.recordsPerSecond()));
     var entries =
-        candidates.stream()
-            .map(
-                candidate ->
-                    new Entry<>(
-                        candidate.name(),
-                        time -> backlog.measure(candidate, merchants.newCheck(ORDERS), time)))
-            .toList();
+        Benchmark.entries(
+            candidates, (one, time) -> backlog.measure(one, merchants.newCheck(ORDERS), time));
     return new Rounds<>(runner.run(entries, turns, note), Throughput::candidate);
   }
 
@@ -147,11 +141,9 @@ record LookupBenchmark(
     var merchants = filledTable(size);
     var candidates = new LookupCandidates(merchants, clients);
     var entries =
-        List.of(candidates.table(), candidates.streams()).stream()
-            .map(
-                candidate ->
-                    new Entry<>(candidate.name(), _ -> measurement.measure(candidate, merchants)))
-            .toList();
+        Benchmark.entries(
+            List.of(candidates.table(), candidates.streams()),
+            (one, _) -> measurement.measure(one, merchants));
     return new Rounds<>(runner.run(entries, turns), Load::candidate);
   }
 
@@ -179,13 +171,8 @@ record LookupBenchmark(
             (LightLoad run) ->
                 Benchmark.format("%8.1f ms, %.3f cores", run.medianMillis(), run.cores()));
     var entries =
-        candidates.stream()
-            .map(
-                candidate ->
-                    new Entry<>(
-                        candidate.name(),
-                        time -> measurement.measure(candidate, merchants.newCheck(ORDERS), time)))
-            .toList();
+        Benchmark.entries(
+            candidates, (one, time) -> measurement.measure(one, merchants.newCheck(ORDERS), time));
     var rounds = new Rounds<>(runner.run(entries, schedule), LightLoad::candidate);
     for (var name : rounds.candidates()) {
       print(

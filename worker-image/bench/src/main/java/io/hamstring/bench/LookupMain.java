@@ -3,25 +3,19 @@ package io.hamstring.bench;
 import io.hamstring.bench.candidate.ClientSettings;
 import io.hamstring.bench.support.BenchBroker;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command line of the {@link LookupBenchmark}. */
 @Command(
     name = "lookup",
     description =
         "Compares a lookup table with a GlobalKTable of Kafka Streams and with a HashMap, also in Python and with a feeder. Fails if"
-            + " an output is wrong, or if the lookup table misses a row.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class LookupMain implements Callable<Integer> {
+            + " an output is wrong, or if the lookup table misses a row.")
+final class LookupMain extends BenchCommand {
 
   /**
    * The limit for {@code --rows}. The {@code LOAD} measurement uses ten times as many rows, which
@@ -56,29 +50,20 @@ final class LookupMain implements Callable<Integer> {
   @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
   private int rounds = 5;
 
-  @Spec private CommandSpec command;
-
   @Override
-  public Integer call() throws IOException {
-    if (rows < 1 || rows > MAX_ROWS) {
-      throw new ParameterException(
-          command.commandLine(), "--rows must be between 1 and " + MAX_ROWS);
-    }
-    if (writes < 1 || rounds < 1) {
-      throw new ParameterException(
-          command.commandLine(), "--writes and --rounds must be at least 1");
-    }
-    var folder = Files.createTempDirectory("hamstring-lookup");
-    try (var broker = BenchBroker.start(BenchmarkMain.brokerOptions(folder))) {
-      var clients =
-          ClientSettings.ofLibrary(
-              broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
-      var library = new LookupBenchmark(broker, folder, clients, rows, schedule());
-      var workers = new LookupBenchmark(broker, folder, clients, rows, scheduleOfWorkers());
-      return run(library, new WorkerLookupBenchmark(workers)) ? 0 : 1;
-    } finally {
-      BenchmarkMain.deleteAll(folder);
-    }
+  public Integer call() throws Exception {
+    require(rows >= 1 && rows <= MAX_ROWS, "--rows must be between 1 and " + MAX_ROWS);
+    require(writes >= 1 && rounds >= 1, "--writes and --rounds must be at least 1");
+    return withBroker(BenchmarkMain::brokerOptions, this::measure);
+  }
+
+  private boolean measure(BenchBroker broker, Path folder) throws IOException {
+    var clients =
+        ClientSettings.ofLibrary(
+            broker.servers(), broker.newTopic("empty", 1), folder.resolve("settings"));
+    var library = new LookupBenchmark(broker, folder, clients, rows, schedule());
+    var workers = new LookupBenchmark(broker, folder, clients, rows, scheduleOfWorkers());
+    return run(library, new WorkerLookupBenchmark(workers));
   }
 
   /**

@@ -4,38 +4,33 @@ import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.newworker.NewWorkerRuns;
 import io.hamstring.bench.newworker.NewWorkerRuns.Build;
 import io.hamstring.bench.newworker.NewWorkerRuns.Cost;
-import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.ThisBuild;
 import io.hamstring.bench.support.WorkerImage;
 import io.hamstring.broker.BrokerOptions;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The command line of {@link NewWorkerRuns}. */
 @Command(
     name = "new-worker",
     description =
-        "Measures a worker's CPU time from its start. Requires Linux and the worker image.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class NewWorkerMain implements Callable<Integer> {
+        "Measures a worker's CPU time from its start. Requires Linux and the worker image.")
+final class NewWorkerMain extends BenchCommand {
 
   private static final int BACKLOG = 2_000_000;
+
+  /** A backlog that one transaction commits. */
+  private static final int FIRST_RECORDS = 60;
 
   /**
    * The maximum number of events in the {@code TRAFFIC} measurement. The state store of a default
@@ -46,6 +41,7 @@ final class NewWorkerMain implements Callable<Integer> {
   private static final int LISTED_THREADS = 8;
 
   private enum Part {
+    FIRST_COMMIT,
     TRAFFIC,
     BACKLOG
   }
@@ -63,7 +59,7 @@ final class NewWorkerMain implements Callable<Integer> {
       description = "Worker ages at which TRAFFIC reports.")
   private List<Integer> ages = List.of(150, 600, 900);
 
-  @Option(names = "--rounds", description = "Number of BACKLOG runs per build.")
+  @Option(names = "--rounds", description = "Number of FIRST_COMMIT and BACKLOG runs per build.")
   private int rounds = 5;
 
   @Option(
@@ -79,10 +75,8 @@ final class NewWorkerMain implements Callable<Integer> {
       description = "Also runs this build with these JVM options. Can be repeated.")
   private List<String> trials = List.of();
 
-  @Spec private CommandSpec command;
-
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws Exception {
     require(rate >= 1, "--rate must be at least 1");
     require(rounds >= 1, "--rounds must be at least 1");
     require(Collections.min(ages) >= 1, "--ages must be at least 1");
@@ -90,27 +84,26 @@ final class NewWorkerMain implements Callable<Integer> {
         (long) rate * Collections.max(ages) <= MAX_EVENTS,
         "--rate times the highest of --ages must be at most " + MAX_EVENTS);
     var builds = builds();
-    var folder = Files.createTempDirectory("hamstring-new-worker");
+
     // This broker runs without the optimizing JIT compiler, which would compete with the workers'
     // compilers for CPU.
-    try (var kafka = BenchBroker.start(BrokerOptions.withDefaults(folder.resolve("broker")))) {
-      var runs = new NewWorkerRuns(kafka, folder);
-      if (parts.contains(Part.TRAFFIC)) {
-        runs.underTraffic(builds, rate, ages.stream().sorted().toList(), NewWorkerMain::report);
-      }
-      if (parts.contains(Part.BACKLOG)) {
-        measureBacklog(runs, builds);
-      }
-    } finally {
-      BenchmarkMain.deleteAll(folder);
-    }
-    return 0;
-  }
-
-  private void require(boolean condition, String problem) {
-    if (!condition) {
-      throw new ParameterException(command.commandLine(), problem);
-    }
+    return withBroker(
+        folder -> BrokerOptions.withDefaults(folder.resolve("broker")),
+        (kafka, folder) -> {
+          var runs = new NewWorkerRuns(kafka, folder);
+          if (parts.contains(Part.FIRST_COMMIT)) {
+            var costs = throughBacklog("first-commit", runs, builds, FIRST_RECORDS);
+            printRatios("first-commit-cpu", costs, cost -> cost.cpu().total());
+          }
+          if (parts.contains(Part.TRAFFIC)) {
+            runs.underTraffic(builds, rate, ages.stream().sorted().toList(), NewWorkerMain::report);
+          }
+          if (parts.contains(Part.BACKLOG)) {
+            var costs = throughBacklog("backlog", runs, builds, BACKLOG);
+            printRatios("backlog-time", costs, Cost::seconds);
+          }
+          return true;
+        });
   }
 
   /** The builds to measure. The first is the reference for the others. */
@@ -122,7 +115,7 @@ final class NewWorkerMain implements Callable<Integer> {
       }
       builds.add(new Build("current", new WorkerImage(ThisBuild.checkout(), List.of())));
     } catch (IllegalStateException noImage) {
-      throw new ParameterException(command.commandLine(), noImage.getMessage());
+      throw invalid(noImage.getMessage());
     }
     for (int i = 0; i < trials.size(); i++) {
       var options = List.of(trials.get(i).strip().split("\\s+"));
@@ -136,21 +129,23 @@ final class NewWorkerMain implements Callable<Integer> {
     printRatios("traffic-cpu", List.of(costs), cost -> cost.cpu().total());
   }
 
-  private void measureBacklog(NewWorkerRuns runs, List<Build> builds) throws IOException {
-    var input = runs.writeBacklog(BACKLOG);
+  /** Returns the costs of each round. */
+  private List<List<Cost>> throughBacklog(
+      String part, NewWorkerRuns runs, List<Build> builds, int records) throws IOException {
+    var input = runs.writeBacklog(records);
     var order = new ArrayList<>(builds);
     var results = new ArrayList<List<Cost>>();
     for (int round = 0; round < rounds; round++) {
       var costs = new ArrayList<Cost>();
       for (var build : order) {
-        var cost = runs.throughBacklog(build, input, BACKLOG);
-        print("backlog", cost);
+        var cost = runs.throughBacklog(build, input, records);
+        print(part, cost);
         costs.add(cost);
       }
       results.add(costs);
       Collections.reverse(order);
     }
-    printRatios("backlog-time", results, Cost::seconds);
+    return results;
   }
 
   private static void print(String part, Cost cost) {
@@ -163,7 +158,7 @@ final class NewWorkerMain implements Callable<Integer> {
             .collect(Collectors.joining(", "));
     System.out.printf(
         Locale.ROOT,
-        "%s, %s: %.1f CPU seconds after %.1f s, %.1f of them in compilers (%s)%n",
+        "%s, %s: %.2f CPU seconds after %.1f s, %.1f of them in compilers (%s)%n",
         part,
         cost.build(),
         cost.cpu().total(),

@@ -7,17 +7,14 @@ import io.hamstring.bench.candidate.Candidate;
 import io.hamstring.bench.candidate.LibraryCandidate;
 import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.support.BenchBroker;
-import io.hamstring.broker.BrokerOptions;
 import io.hamstring.broker.BrokerRelay;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -31,10 +28,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "restore",
-    description = "Measures the restore of many small stores on a slow network.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class RestoreMain implements Callable<Integer> {
+    description = "Measures the restore of many small stores on a slow network.")
+final class RestoreMain extends BenchCommand {
 
   private static final String INPUT = "in";
   private static final String OUTPUT = "out";
@@ -56,13 +51,17 @@ final class RestoreMain implements Callable<Integer> {
   private long round;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws Exception {
     var other = baseline == null ? null : new OtherBuild(baseline).counting();
+    return withBroker(
+        BenchCommand::testBroker, (kafka, temporary) -> measure(kafka, temporary, other));
+  }
+
+  private boolean measure(BenchBroker kafka, Path temporary, Candidate other) throws IOException {
     var delay = BrokerRelay.slowNetwork(Duration.ofMillis(roundTripMillis));
     var threads = Executors.newCachedThreadPool();
-    folder = Files.createTempDirectory("hamstring-restore");
-    try (var kafka = BenchBroker.start(BrokerOptions.forTests(folder.resolve("broker")));
-        var relay = new BrokerRelay(kafka.servers(), null, delay, threads)) {
+    folder = temporary;
+    try (var relay = new BrokerRelay(kafka.servers(), null, delay, threads)) {
       kafka.createTopic(INPUT, partitions);
       kafka.createTopic(OUTPUT, 1);
       secondsOfRound(kafka, other == null ? LibraryCandidate.counting() : other, kafka.servers());
@@ -75,9 +74,8 @@ final class RestoreMain implements Callable<Integer> {
       }
     } finally {
       threads.shutdownNow();
-      BenchmarkMain.deleteAll(folder);
     }
-    return 0;
+    return true;
   }
 
   private double secondsOfRound(BenchBroker kafka, Candidate candidate, String servers)

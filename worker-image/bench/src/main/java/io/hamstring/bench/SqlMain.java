@@ -6,17 +6,13 @@ import io.hamstring.bench.sql.SqlRuns;
 import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.broker.PostgresServer;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * Measures {@code sql/plain}: the throughput of Hamstring's JDBC sink, divided by that of a plain
@@ -26,10 +22,8 @@ import picocli.CommandLine.Spec;
     name = "sql",
     description =
         "Compares exactly-once writes to PostgreSQL with a plain consumer. Fails if rows are"
-            + " lost or duplicated, or if the built-in stage needs more memory than a default pod has.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class SqlMain implements Callable<Integer> {
+            + " lost or duplicated, or if the built-in stage needs more memory than a default pod has.")
+final class SqlMain extends BenchCommand {
 
   private static final Ratio.Goal GOAL = new Ratio.Goal(0.8, true);
   private static final int POD_MEBIBYTES = 384;
@@ -56,8 +50,6 @@ final class SqlMain implements Callable<Integer> {
   @Option(names = "--rounds", description = "Number of measured rounds. An interval needs five.")
   private int rounds = 9;
 
-  @Spec private CommandSpec command;
-
   /**
    * The speeds measured in one round. Hamstring's JDBC sink has a batch timeout, so its batches are
    * not always full. The plain consumer is therefore measured with two batch sizes.
@@ -77,40 +69,52 @@ final class SqlMain implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, SQLException {
-    if (records < MIN_RECORDS || rounds < 1 || batchSize < 1) {
-      throw new ParameterException(
-          command.commandLine(),
-          "--records must be at least 10000, and the other options at least 1");
-    }
-    return withServers(records, batchSize, this::measure);
+  public Integer call() throws Exception {
+    require(
+        records >= MIN_RECORDS && rounds >= 1 && batchSize >= 1,
+        "--records must be at least 10000, and the other options at least 1");
+    return withServers(this, records, batchSize, this::measure);
   }
 
   /** A measurement that returns whether its checks passed. */
-  interface Measurement {
+  interface SqlMeasurement {
     boolean run(SqlRuns runs) throws IOException, SQLException;
   }
 
+  interface PostgresMeasurement {
+    boolean run(BenchBroker broker, PostgresServer server, Path folder) throws Exception;
+  }
+
   /** Runs a measurement with a broker and PostgreSQL, and returns the exit status. */
-  static int withServers(int records, int batchSize, Measurement measurement)
-      throws IOException, SQLException {
+  static int withPostgres(BenchCommand command, PostgresMeasurement measurement) throws Exception {
     if (PostgresServer.programs().isEmpty()) {
       print("run.sh: install Debian's package postgresql");
       return 1;
     }
-    var folder = Files.createTempDirectory("hamstring-sql");
-    try (var broker = BenchBroker.start(BenchmarkMain.brokerOptions(folder));
-        var server = new PostgresServer(SqlRuns.PASSWORD);
-        var pool = new HikariDataSource()) {
-      server.start();
-      pool.setJdbcUrl(server.url(SqlRuns.DATABASE));
-      pool.setUsername(PostgresServer.USER);
-      pool.setPassword(SqlRuns.PASSWORD);
-      pool.setMaximumPoolSize(2);
-      return measurement.run(new SqlRuns(broker, server, pool, folder, records, batchSize)) ? 0 : 1;
-    } finally {
-      BenchmarkMain.deleteAll(folder);
-    }
+    return command.withBroker(
+        BenchmarkMain::brokerOptions,
+        (broker, folder) -> {
+          try (var server = new PostgresServer(SqlRuns.PASSWORD)) {
+            server.start();
+            return measurement.run(broker, server, folder);
+          }
+        });
+  }
+
+  static int withServers(
+      BenchCommand command, int records, int batchSize, SqlMeasurement measurement)
+      throws Exception {
+    return withPostgres(
+        command,
+        (broker, server, folder) -> {
+          try (var pool = new HikariDataSource()) {
+            pool.setJdbcUrl(server.url(SqlRuns.DATABASE));
+            pool.setUsername(PostgresServer.USER);
+            pool.setPassword(SqlRuns.PASSWORD);
+            pool.setMaximumPoolSize(2);
+            return measurement.run(new SqlRuns(broker, server, pool, folder, records, batchSize));
+          }
+        });
   }
 
   private boolean measure(SqlRuns runs) throws IOException, SQLException {
@@ -132,9 +136,7 @@ final class SqlMain implements Callable<Integer> {
     var ratio = new Ratio("sql/plain", estimate, "plain", GOAL);
     LookupBenchmark.printResult(ratio);
     var toFull = Estimate.of(measured.stream().mapToDouble(Round::ratioToFull));
-    print(
-        "sql/plain-full: %.2f (90 %% interval %.2f to %.2f)",
-        toFull.median(), toFull.low(), toFull.high());
+    LookupBenchmark.printResult(new Ratio("sql/plain-full", toFull, "plain", null));
     compareOptions(runs);
     long memory = runs.builtInStageMemory("built-in");
     print("memory of the built-in stage: %d of %d MiB", memory, POD_MEBIBYTES);

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.hamstring.bench.candidate.OtherBuild;
 import io.hamstring.bench.support.BenchBroker;
-import io.hamstring.broker.BrokerOptions;
 import io.hamstring.contract.names.ChangelogTopics;
 import io.hamstring.kafka.ExactlyOnceProcessor;
 import io.hamstring.stage.InputRecord;
@@ -13,14 +12,12 @@ import io.hamstring.stage.RecordOutput;
 import io.hamstring.stage.StateStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -30,12 +27,8 @@ import picocli.CommandLine.Option;
  * Measures how long a new member needs until it has committed a record of each partition, with and
  * without state to restore. Each round checks the restored counts.
  */
-@Command(
-    name = "takeover",
-    description = "Measures the takeover of partitions with state.",
-    showDefaultValues = true,
-    mixinStandardHelpOptions = true)
-final class StateTakeoverMain implements Callable<Integer> {
+@Command(name = "takeover", description = "Measures the takeover of partitions with state.")
+final class StateTakeoverMain extends BenchCommand {
 
   private static final int PARTITIONS = 6;
   private static final int KEYS_PER_RECORD = 100;
@@ -75,21 +68,22 @@ final class StateTakeoverMain implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws Exception {
     var other =
         age == null || age.baseline == null ? null : new OtherBuild(age.baseline).counting();
-    folder = Files.createTempDirectory("hamstring-takeover");
-    try (var started = BenchBroker.start(BrokerOptions.forTests(folder.resolve("broker")))) {
-      kafka = started;
-      if (age == null) {
-        measure();
-      } else {
-        new AgedTakeover(kafka, folder, Optional.ofNullable(other)).measure(age.markers, rounds);
-      }
-    } finally {
-      BenchmarkMain.deleteAll(folder);
-    }
-    return 0;
+    return withBroker(
+        BenchCommand::testBroker,
+        (started, temporary) -> {
+          kafka = started;
+          folder = temporary;
+          if (age == null) {
+            measure();
+          } else {
+            new AgedTakeover(kafka, folder, Optional.ofNullable(other))
+                .measure(age.markers, rounds);
+          }
+          return true;
+        });
   }
 
   private void measure() throws IOException {

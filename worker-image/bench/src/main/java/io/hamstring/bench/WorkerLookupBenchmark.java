@@ -48,7 +48,7 @@ record WorkerLookupBenchmark(LookupBenchmark base) {
             merchants,
             MAX_PYTHON_ORDERS_PER_SECOND);
     LookupBenchmark.printSpeed(rounds, PYTHON, DICT, 0.6);
-    LookupBenchmark.printSpeed(rounds, CHANGING, DICT, null);
+    LookupBenchmark.printSpeed(rounds, CHANGING, DICT, 0.85);
   }
 
   /** Compares a Java worker that waits for a busy feeder with one that does not. */

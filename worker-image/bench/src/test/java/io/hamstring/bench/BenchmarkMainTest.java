@@ -24,6 +24,8 @@ class BenchmarkMainTest {
           --workloads fast    | --workloads
           --only core,streams | streams is no candidate of the workloads [transform, latency]
           --only parallel     | or change --workloads
+          event-time --size 10 | --size must be between 80 and
+          event-time --heap 16 | --heap must be at least 64
           lookup --rows 0     | --rows must be between 1 and
           lookup --writes 0   | --writes and --rounds must be at least 1
           new-worker --rate 0 | --rate must be at least 1

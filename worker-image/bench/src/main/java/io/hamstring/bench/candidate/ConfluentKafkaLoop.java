@@ -1,5 +1,6 @@
 package io.hamstring.bench.candidate;
 
+import io.hamstring.bench.support.PythonScript;
 import io.hamstring.broker.ChildProcess;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -18,7 +19,7 @@ public record ConfluentKafkaLoop(Duration commitInterval) implements Candidate {
   private static final Duration WARM_UP = Duration.ofSeconds(2);
 
   public static boolean isInstalled() throws IOException {
-    var check = new ProcessBuilder(PythonSidecar.PYTHON, "-c", "import confluent_kafka");
+    var check = new ProcessBuilder(PythonScript.PYTHON, "-c", "import confluent_kafka");
     return check.redirectError(Redirect.DISCARD).start().onExit().join().exitValue() == 0;
   }
 
@@ -45,7 +46,7 @@ public record ConfluentKafkaLoop(Duration commitInterval) implements Candidate {
     }
     var command =
         new ProcessBuilder(
-            PythonSidecar.PYTHON,
+            PythonScript.PYTHON,
             script.toString(),
             task.bootstrapServers(),
             task.group(),

@@ -2,6 +2,7 @@ package io.hamstring.bench.candidate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hamstring.bench.support.PythonScript;
 import io.hamstring.bench.support.StageSettings;
 import io.hamstring.bench.support.ThisBuild;
 import io.hamstring.bench.support.WorkerJvm;
@@ -12,16 +13,13 @@ import io.hamstring.broker.WorkerLauncher;
 import io.hamstring.contract.StageType;
 import io.hamstring.contract.names.ChangelogSettings;
 import io.hamstring.contract.names.ChangelogTopics;
-import io.hamstring.contract.names.WorkerPodConstants;
 import io.hamstring.contract.settings.WorkerSettings.Audit;
 import io.hamstring.contract.settings.WorkerSettings.Output;
 import io.hamstring.support.Json;
 import java.io.File;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +44,6 @@ public record PythonSidecar(
   public static final String MANY_KEYS = "python-many-keys";
   public static final String FEW_KEYS = "python-few-keys";
 
-  private static final String SERVER = "operator/cli/src/package/templates/python/sidecar.py";
-
-  static final String PYTHON = "python3";
   private static final String SCRIPT = "stages.py";
   private static final int RECORDS_IN_MEMORY = 4_000;
 
@@ -75,7 +70,7 @@ public record PythonSidecar(
 
   public static boolean isPythonInstalled() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, PYTHON)));
+        .anyMatch(folder -> Files.isExecutable(Path.of(folder, PythonScript.PYTHON)));
   }
 
   @Override
@@ -121,13 +116,8 @@ public record PythonSidecar(
     var requests = Files.write(folder.resolve("requests.jsonl"), requests(input));
     var seconds = String.valueOf(time.toMillis() / 1e3);
     var python =
-        new ProcessBuilder(
-                PYTHON,
-                script(folder, ThisBuild.checkout()).toString(),
-                Stage.TRANSFORM.name(),
-                requests.toString(),
-                seconds)
-            .redirectError(Redirect.INHERIT)
+        script(folder, ThisBuild.checkout())
+            .command(Stage.TRANSFORM.name(), requests.toString(), seconds)
             .start();
     try (var out = python.inputReader()) {
       var rate = out.readLine();
@@ -165,27 +155,14 @@ public record PythonSidecar(
     return requests;
   }
 
-  private static Path script(Path folder, Path checkout) throws IOException {
-    var script = folder.resolve(SCRIPT);
-    try (var source = PythonSidecar.class.getResourceAsStream(SCRIPT)) {
-      Files.copy(source, script, StandardCopyOption.REPLACE_EXISTING);
-    }
-    Files.copy(
-        checkout.resolve(SERVER),
-        folder.resolve("sidecar.py"),
-        StandardCopyOption.REPLACE_EXISTING);
-    return script;
+  private static PythonScript script(Path folder, Path checkout) throws IOException {
+    return PythonScript.copy(PythonSidecar.class, SCRIPT, checkout, folder);
   }
 
   private ChildProcess startPython(Path folder, int port) throws IOException {
-    var command =
-        new ProcessBuilder(PYTHON, script(folder, checkout).toString(), stage.name())
-            .redirectError(Redirect.INHERIT);
-    command.environment().put(WorkerPodConstants.SIDECAR_PORT_VARIABLE, String.valueOf(port));
-    if (table != null) {
-      command.environment().put(WorkerTable.ROWS, table.rows());
-    }
-    return ChildProcess.start(command);
+    Map<String, String> variables =
+        table == null ? Map.of() : Map.of(WorkerTable.ROWS, table.rows());
+    return script(folder, checkout).serve(port, variables, stage.name());
   }
 
   /** Creates the changelog topic, as the operator does in a pipeline. */

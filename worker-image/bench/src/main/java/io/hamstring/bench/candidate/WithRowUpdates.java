@@ -9,8 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs a candidate while 1,000 of the {@code rows} per second are rewritten with the same values. A
- * cache of such a table never fills, so the warm-up does not wait for that.
+ * Runs a candidate while 1,000 of the {@code rows} per second are rewritten with the same values.
  */
 public record WithRowUpdates(Candidate candidate, BenchBroker broker, Merchants rows)
     implements Candidate {
@@ -26,6 +25,11 @@ public record WithRowUpdates(Candidate candidate, BenchBroker broker, Merchants 
   @Override
   public boolean runsInThisJvm() {
     return candidate.runsInThisJvm();
+  }
+
+  @Override
+  public int warmUpRecords() {
+    return candidate.warmUpRecords();
   }
 
   @Override

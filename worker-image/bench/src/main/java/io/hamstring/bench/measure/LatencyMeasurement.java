@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -65,7 +66,9 @@ public record LatencyMeasurement(
     var writing = CompletableFuture.runAsync(() -> write(writer, run, began), this::inNewThread);
     var transactions =
         CompletableFuture.supplyAsync(() -> transactionRate(run, began), this::inNewThread);
-    var millis = read(reader, began);
+    ToLongFunction<byte[]> dueOf =
+        value -> Position.in(Work.transform(value)).number() * NANOS_PER_RECORD;
+    var millis = read(reader, records(), began, warmUp, window, dueOf);
     writing.join();
     return new Latency(
         run.candidate().name(),
@@ -97,10 +100,20 @@ public record LatencyMeasurement(
     return (broker.transactions(run.task().outputTopic()) - before) * 1e3 / window.toMillis();
   }
 
-  /** Waits for all outputs, and returns the latencies of the window in ascending order. */
-  private double[] read(KafkaConsumer<byte[], byte[]> reader, long began) {
+  /**
+   * Waits for all outputs, and returns the latencies after the warm-up in ascending order.
+   *
+   * @param dueOf the nanoseconds from {@code began} until an output's input record was due
+   */
+  static double[] read(
+      KafkaConsumer<byte[], byte[]> reader,
+      int records,
+      long began,
+      Duration warmUp,
+      Duration window,
+      ToLongFunction<byte[]> dueOf) {
     var millis = DoubleStream.builder();
-    int missing = records();
+    int missing = records;
     while (missing > 0) {
       var polled = reader.poll(Duration.ofMillis(100));
       long elapsed = System.nanoTime() - began;
@@ -109,7 +122,7 @@ public record LatencyMeasurement(
       }
       missing -= polled.count();
       for (var record : polled) {
-        long due = Position.in(Work.transform(record.value())).number() * NANOS_PER_RECORD;
+        long due = dueOf.applyAsLong(record.value());
         if (due >= warmUp.toNanos()) {
           millis.add((elapsed - due) / 1e6);
         }

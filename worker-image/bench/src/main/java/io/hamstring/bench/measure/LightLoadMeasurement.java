@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
@@ -30,7 +29,6 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
   public static final int RATE = 200;
 
   private static final long NANOS_PER_RECORD = TimeUnit.SECONDS.toNanos(1) / RATE;
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /**
    * The result of one run.
@@ -60,7 +58,9 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
             CompletableFuture.supplyAsync(
                 () -> write(writer, topic, records, began, ownThreads),
                 task -> new Thread(task, "light-load").start());
-        double millis = medianLatency(reader, records, began);
+        ToLongFunction<byte[]> dueOf = value -> Orders.idOf(value) * NANOS_PER_RECORD;
+        var sorted = LatencyMeasurement.read(reader, records, began, warmUp, window, dueOf);
+        double millis = sorted[sorted.length / 2];
         double used = cores.join();
         result =
             new LightLoad(candidate.name(), millis, candidate.runsInThisJvm() ? used : Double.NaN);
@@ -105,25 +105,5 @@ public record LightLoadMeasurement(BenchBroker broker, Path folder, Input input,
 
   private static LongStream threadIds() {
     return LongStream.of(ManagementFactory.getThreadMXBean().getAllThreadIds());
-  }
-
-  private double medianLatency(KafkaConsumer<byte[], byte[]> reader, int records, long began) {
-    var millis = DoubleStream.builder();
-    for (int missing = records; missing > 0; ) {
-      var polled = reader.poll(Duration.ofMillis(100));
-      long elapsed = System.nanoTime() - began;
-      if (elapsed > records * NANOS_PER_RECORD + TIMEOUT.toNanos()) {
-        throw new IllegalStateException(missing + " outputs are missing");
-      }
-      missing -= polled.count();
-      for (var record : polled) {
-        long due = Orders.idOf(record.value()) * NANOS_PER_RECORD;
-        if (due >= warmUp.toNanos()) {
-          millis.add((elapsed - due) / 1e6);
-        }
-      }
-    }
-    var sorted = millis.build().sorted().toArray();
-    return sorted[sorted.length / 2];
   }
 }

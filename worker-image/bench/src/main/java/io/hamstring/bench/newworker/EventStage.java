@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.hamstring.bench.state.Deduplicate;
+import io.hamstring.bench.state.DeduplicationStage;
 import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.StageSettings;
 import io.hamstring.bench.support.WorkerImage;
@@ -16,8 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.SplittableRandom;
-import java.util.UUID;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** One new worker of a {@link Deduplicate} stage, with a group and an output topic of its own. */
@@ -49,12 +48,10 @@ final class EventStage implements AutoCloseable {
   /** An event with a random 36-byte ID and its number as a 100-byte value. */
   static ProducerRecord<byte[], byte[]> event(String topic, int number) {
     return new ProducerRecord<>(
-        topic, number % PARTITIONS, id(number), "%0100d".formatted(number).getBytes(UTF_8));
-  }
-
-  private static byte[] id(int number) {
-    var random = new SplittableRandom(number);
-    return new UUID(random.nextLong(), random.nextLong()).toString().getBytes(UTF_8);
+        topic,
+        number % PARTITIONS,
+        DeduplicationStage.id(number),
+        "%0100d".formatted(number).getBytes(UTF_8));
   }
 
   long pid() {
@@ -82,7 +79,9 @@ final class EventStage implements AutoCloseable {
         output,
         record -> {
           int number = Integer.parseInt(new String(record.value(), UTF_8));
-          if (number >= events || seen.get(number) || !Arrays.equals(record.key(), id(number))) {
+          if (number >= events
+              || seen.get(number)
+              || !Arrays.equals(record.key(), DeduplicationStage.id(number))) {
             throw new IllegalStateException("unexpected event " + number + " in " + output);
           }
           seen.set(number);

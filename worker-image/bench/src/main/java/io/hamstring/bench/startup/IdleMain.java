@@ -2,16 +2,14 @@ package io.hamstring.bench.startup;
 
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.broker.BrokerOptions;
-import io.hamstring.broker.BrokerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Measures the CPU time of an idle worker and of its broker, compared with a JVM that only runs a
@@ -33,10 +31,10 @@ public final class IdleMain {
   private static final List<String> FAST_BROKER =
       List.of("-Xms384m", "-Xmx384m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
 
-  private final BrokerProcess broker;
+  private final BenchBroker broker;
   private final ImageProcesses processes;
 
-  private IdleMain(BrokerProcess broker, ImageProcesses processes) {
+  private IdleMain(BenchBroker broker, ImageProcesses processes) {
     this.broker = broker;
     this.processes = processes;
   }
@@ -48,24 +46,20 @@ public final class IdleMain {
     int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : ROUNDS;
     var folder = Files.createTempDirectory("idle");
     // This broker has no optimizing compiler, whose work would disturb the measurement.
-    try (var broker = BrokerProcess.start(BrokerOptions.withDefaults(folder.resolve("cpu")))) {
+    try (var broker = BenchBroker.start(BrokerOptions.withDefaults(folder.resolve("cpu")))) {
       withTopics(broker, folder).measureCpu(rounds);
     }
     var options = BrokerOptions.withDefaults(folder.resolve("fast")).withJvmOptions(FAST_BROKER);
-    try (var broker = BrokerProcess.start(options)) {
+    try (var broker = BenchBroker.start(options)) {
       withTopics(broker, folder).measureLatency();
     }
   }
 
-  private static IdleMain withTopics(BrokerProcess broker, Path folder) throws Exception {
-    try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
-      var output =
-          new NewTopic(OUT, 6, (short) 1)
-              .configs(Map.of("message.timestamp.type", "LogAppendTime"));
-      admin.createTopics(List.of(new NewTopic(IN, 6, (short) 1), output)).all().get();
-    }
+  private static IdleMain withTopics(BenchBroker broker, Path folder) {
+    broker.createTopic(IN, 6);
+    broker.createTopic(OUT, 6, Map.of("message.timestamp.type", "LogAppendTime"));
     var root = Path.of(System.getProperty("hamstring.root"));
-    return new IdleMain(broker, new ImageProcesses(root, folder, broker.bootstrapServers()));
+    return new IdleMain(broker, new ImageProcesses(root, folder, broker.servers()));
   }
 
   private void measureCpu(int rounds) throws Exception {
@@ -96,7 +90,7 @@ public final class IdleMain {
 
   private void measureLatency() throws Exception {
     try (var worker = processes.worker("latency", "logserver", "collector", IN);
-        var latency = new NextRecordLatency(broker.bootstrapServers(), IN, OUT)) {
+        var latency = new NextRecordLatency(broker, IN, OUT)) {
       worker.timeUntilReady();
       pause(SETTLING_TIME);
       System.out.println("the output of the next record");

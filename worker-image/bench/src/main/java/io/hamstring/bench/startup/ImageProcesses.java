@@ -1,9 +1,9 @@
 package io.hamstring.bench.startup;
 
+import io.hamstring.broker.WorkerLauncher;
 import io.hamstring.support.HttpClients;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -75,7 +75,7 @@ final class ImageProcesses {
    */
   PinnedProcess worker(String name, String type, String reader, String topic) throws IOException {
     var state = Files.createDirectory(folder.resolve(name));
-    var port = freePort();
+    var port = WorkerLauncher.freePort();
     Files.writeString(
         state.resolve("config.yaml"),
         """
@@ -107,12 +107,6 @@ final class ImageProcesses {
       return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
     } catch (ConnectException notYet) {
       return false;
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
     }
   }
 

@@ -1,17 +1,15 @@
 package io.hamstring.bench.startup;
 
+import io.hamstring.bench.support.BenchBroker;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Measures how soon an idle worker writes and commits the output of the next record. */
 final class NextRecordLatency implements AutoCloseable {
@@ -24,31 +22,16 @@ final class NextRecordLatency implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final String input;
-  private final KafkaProducer<String, String> producer;
-  private final KafkaConsumer<String, String> consumer;
+  private final KafkaProducer<byte[], byte[]> producer;
+  private final KafkaConsumer<byte[], byte[]> consumer;
 
   /**
    * @param output an empty topic whose records get their timestamp from the broker
    */
-  NextRecordLatency(String brokers, String input, String output) {
+  NextRecordLatency(BenchBroker kafka, String input, String output) {
     this.input = input;
-    producer =
-        new KafkaProducer<>(
-            Map.of("bootstrap.servers", brokers, "linger.ms", 0),
-            new StringSerializer(),
-            new StringSerializer());
-    consumer =
-        new KafkaConsumer<>(
-            Map.of(
-                "bootstrap.servers", brokers,
-                "isolation.level", "read_committed",
-                "auto.offset.reset", "earliest"),
-            new StringDeserializer(),
-            new StringDeserializer());
-    consumer.assign(
-        consumer.partitionsFor(output).stream()
-            .map(info -> new TopicPartition(output, info.partition()))
-            .toList());
+    producer = kafka.producer(0);
+    consumer = kafka.reader(output, Duration.ofMillis(500));
   }
 
   /** Keeps the worker and the broker busy, so that their JVMs compile the code of a transaction. */
@@ -76,7 +59,7 @@ final class NextRecordLatency implements AutoCloseable {
   /** Returns when the broker stored the last output. */
   private long sendAndAwaitOutputs(int records) {
     for (int record = 0; record < records; record++) {
-      producer.send(new ProducerRecord<>(input, "a line"));
+      producer.send(new ProducerRecord<>(input, "a line".getBytes(StandardCharsets.UTF_8)));
     }
     long began = System.nanoTime();
     long storedAt = 0;

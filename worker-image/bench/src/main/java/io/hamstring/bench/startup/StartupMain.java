@@ -1,8 +1,8 @@
 package io.hamstring.bench.startup;
 
 import io.hamstring.api.v1alpha1.HamstringPipeline;
+import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.broker.BrokerOptions;
-import io.hamstring.broker.BrokerProcess;
 import io.hamstring.cli.apiserver.LocalApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Measures how long worker and operator take to start, compared with a JVM that only joins a
@@ -42,17 +40,11 @@ public final class StartupMain {
     var rounds =
         given.contains("--rounds") ? Integer.parseInt(optionValue("--rounds", given)) : ROUNDS;
     var folder = Files.createTempDirectory("startup");
-    var withinLimits = true;
-    try (var broker = BrokerProcess.start(BrokerOptions.withDefaults(folder.resolve("broker")));
-        var admin =
-            Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
-      admin
-          .createTopics(
-              List.of(new NewTopic(TOPIC, 6, (short) 1), new NewTopic("out", 6, (short) 1)))
-          .all()
-          .get();
-      var main = new StartupMain(folder, broker.bootstrapServers());
-      withinLimits = main.measure(rounds);
+    boolean withinLimits;
+    try (var broker = BenchBroker.start(BrokerOptions.withDefaults(folder.resolve("broker")))) {
+      broker.createTopic(TOPIC, 6);
+      broker.createTopic("out", 6);
+      withinLimits = new StartupMain(folder, broker.servers()).measure(rounds);
     }
     System.exit(withinLimits || !given.contains("--bound") ? 0 : 1);
   }

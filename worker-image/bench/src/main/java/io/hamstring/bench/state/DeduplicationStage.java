@@ -25,7 +25,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** The topics and consumer group of one {@link Deduplicate} stage with a single partition. */
-final class DeduplicationStage {
+public final class DeduplicationStage {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final int EVENTS_PER_MILLISECOND = 2;
@@ -54,7 +54,7 @@ final class DeduplicationStage {
   }
 
   /** A random 36-byte ID that depends only on the event's number. */
-  static byte[] id(int event) {
+  public static byte[] id(int event) {
     var random = new SplittableRandom(event);
     return new UUID(random.nextLong(), random.nextLong()).toString().getBytes(UTF_8);
   }

@@ -119,11 +119,16 @@ public final class BenchBroker implements AutoCloseable {
   /** The committed offsets of a group; empty while the group is not known. */
   public Map<TopicPartition, Long> committedOffsets(String group) {
     var offsets = new HashMap<TopicPartition, Long>();
-    join(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+    committed(group)
         .forEach(
             (partition, committed) ->
                 offsets.put(partition, committed == null ? 0 : committed.offset()));
     return offsets;
+  }
+
+  /** Like {@link #committedOffsets}, with the metadata of each offset. */
+  public Map<TopicPartition, OffsetAndMetadata> committed(String group) {
+    return join(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
   }
 
   /** Sets an offset of a group without members, as Kafka's tools do. */
@@ -160,23 +165,35 @@ public final class BenchBroker implements AutoCloseable {
   }
 
   public KafkaProducer<byte[], byte[]> producer(int lingerMillis) {
+    return producer(lingerMillis, 128 * 1024);
+  }
+
+  public KafkaProducer<byte[], byte[]> producer(int lingerMillis, int batchBytes) {
     return new KafkaProducer<>(
-        Map.of("bootstrap.servers", servers(), "linger.ms", lingerMillis, "batch.size", 128 * 1024),
+        Map.of("bootstrap.servers", servers(), "linger.ms", lingerMillis, "batch.size", batchBytes),
         new ByteArraySerializer(),
         new ByteArraySerializer());
   }
 
   /** Reads all committed records of a topic, and waits for transactions that are still open. */
   public void read(String topic, Consumer<ConsumerRecord<byte[], byte[]>> action) {
+    try (var reader = reader(topic, POLL_INTERVAL)) {
+      readToEnd(topic, reader, action);
+    }
+  }
+
+  /** Like {@link #read}, from the position of a {@link #reader}. */
+  public void readToEnd(
+      String topic,
+      KafkaConsumer<byte[], byte[]> reader,
+      Consumer<ConsumerRecord<byte[], byte[]>> action) {
     var ends = highWatermarks(topic).entrySet();
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    try (var reader = reader(topic, POLL_INTERVAL)) {
-      while (ends.stream().anyMatch(end -> reader.position(end.getKey()) < end.getValue())) {
-        if (System.nanoTime() - deadline > 0) {
-          throw new IllegalStateException("cannot read " + topic + " to its end in " + TIMEOUT);
-        }
-        reader.poll(POLL_INTERVAL).forEach(action);
+    while (ends.stream().anyMatch(end -> reader.position(end.getKey()) < end.getValue())) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IllegalStateException("cannot read " + topic + " to its end in " + TIMEOUT);
       }
+      reader.poll(POLL_INTERVAL).forEach(action);
     }
   }
 
@@ -214,8 +231,12 @@ public final class BenchBroker implements AutoCloseable {
     return ends;
   }
 
+  public int partitionCount(String topic) {
+    return partitionCounts.get(topic);
+  }
+
   private List<TopicPartition> partitions(String topic) {
-    return IntStream.range(0, partitionCounts.get(topic))
+    return IntStream.range(0, partitionCount(topic))
         .mapToObj(number -> new TopicPartition(topic, number))
         .toList();
   }

@@ -64,12 +64,21 @@ public final class StageSettings {
       String input,
       Map<String, Object> config,
       List<Output> outputs) {
+    return stage(type, group, List.of(input), config, outputs);
+  }
+
+  public static Stage stage(
+      StageType type,
+      String group,
+      List<String> inputs,
+      Map<String, Object> config,
+      List<Output> outputs) {
     return new Stage(
         type.id(),
         type,
         type.id(),
         group,
-        List.of(input),
+        inputs,
         outputs,
         null,
         1,
@@ -80,6 +89,12 @@ public final class StageSettings {
 
   /** A stage with one thread that runs a user's class, and is named after its group. */
   public static Stage custom(Class<?> processor, String group, String input, String output) {
+    return custom(processor.getName(), group, input, output, Map.of());
+  }
+
+  /** The same with a configuration. {@code processor} is a class name, or null for a sidecar. */
+  public static Stage custom(
+      String processor, String group, String input, String output, Map<String, Object> config) {
     return new Stage(
         group,
         StageType.CUSTOM,
@@ -87,10 +102,10 @@ public final class StageSettings {
         group,
         List.of(input),
         List.of(new Output(output, StageType.CUSTOM)),
-        processor.getName(),
+        processor,
         1,
         OnPoison.DEFAULT,
-        Map.of(),
+        config,
         false);
   }
 

@@ -92,6 +92,25 @@ public final class WorkerProcess implements AutoCloseable {
         .orElseThrow();
   }
 
+  /** The size of the worker's live objects after a full collection. Requires a JDK. */
+  public long liveHeapBytes() throws IOException {
+    var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    var histogram =
+        new ProcessBuilder(jcmd, String.valueOf(pid()), "GC.class_histogram")
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    try (var lines = histogram.inputReader()) {
+      // A row has a rank, a count, a size and a class. Fillers are garbage that was left in place.
+      return lines
+          .lines()
+          .map(line -> line.strip().split(" +"))
+          .filter(row -> row.length > 3 && row[0].matches("\\d+:") && !row[3].contains("vm.Filler"))
+          .mapToLong(row -> Long.parseLong(row[2]))
+          .reduce(Long::sum)
+          .orElseThrow(() -> new IOException("jcmd printed no class histogram; see above"));
+    }
+  }
+
   public boolean isAlive() {
     return process.isAlive();
   }

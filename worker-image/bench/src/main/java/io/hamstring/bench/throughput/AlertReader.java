@@ -1,12 +1,10 @@
 package io.hamstring.bench.throughput;
 
+import io.hamstring.bench.support.BenchBroker;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads a topic with read_committed and remembers when it saw each record. */
 final class AlertReader implements AutoCloseable {
@@ -16,22 +14,12 @@ final class AlertReader implements AutoCloseable {
   private final Thread thread = new Thread(this::read, "alerts");
   private volatile boolean stopped;
 
-  private AlertReader(String servers, String topic, int partitions) {
-    consumer =
-        new KafkaConsumer<>(
-            Map.<String, Object>of(
-                "bootstrap.servers", servers,
-                "isolation.level", "read_committed",
-                "auto.offset.reset", "earliest",
-                "enable.auto.commit", "false"),
-            new ByteArrayDeserializer(),
-            new ByteArrayDeserializer());
-    consumer.assign(
-        IntStream.range(0, partitions).mapToObj(p -> new TopicPartition(topic, p)).toList());
+  private AlertReader(KafkaConsumer<byte[], byte[]> consumer) {
+    this.consumer = consumer;
   }
 
-  static AlertReader of(String servers, String topic, int partitions) {
-    var reader = new AlertReader(servers, topic, partitions);
+  static AlertReader of(BenchBroker kafka, String topic) {
+    var reader = new AlertReader(kafka.reader(topic, Duration.ofMillis(500)));
     reader.thread.setDaemon(true);
     reader.thread.start();
     return reader;

@@ -2,31 +2,21 @@ package io.hamstring.bench.throughput;
 
 import static org.awaitility.Awaitility.await;
 
+import io.hamstring.bench.support.BenchBroker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Checks how far consumer groups have progressed. Transaction markers are ignored. */
-final class GroupProgress implements AutoCloseable {
+record GroupProgress(BenchBroker kafka) {
 
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final Duration POLL = Duration.ofMillis(10);
-
-  private final String servers;
-  private final Admin admin;
-
-  GroupProgress(String servers) {
-    this.servers = servers;
-    this.admin = Admin.create(Map.<String, Object>of("bootstrap.servers", servers));
-  }
 
   /** Waits until the topic's group has committed all current records. */
   void awaitCommitted(String topic) {
@@ -35,26 +25,19 @@ final class GroupProgress implements AutoCloseable {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(25))
         .atMost(PATIENCE)
-        .until(() -> hasReached(committed(ChainStage.group(topic)), wanted));
+        .until(() -> hasReached(kafka.committedOffsets(ChainStage.group(topic)), wanted));
   }
 
   /** All records that a read_committed consumer sees. */
   List<ConsumerRecord<byte[], byte[]>> records(String topic) {
-    try (var consumer = reader("read_committed")) {
-      var ends = ends(topic, consumer);
-      consumer.seekToBeginning(ends.keySet());
-      return read(consumer, ends);
-    }
-  }
-
-  @Override
-  public void close() {
-    admin.close(Duration.ZERO);
+    var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+    kafka.read(topic, records::add);
+    return records;
   }
 
   private Map<TopicPartition, Long> nextAfterLast(String topic) {
-    try (var consumer = reader("read_committed")) {
-      var ends = new HashMap<>(ends(topic, consumer));
+    try (var consumer = kafka.reader(topic, POLL)) {
+      var ends = kafka.highWatermarks(topic);
       var last = new HashMap<TopicPartition, Long>();
       // Reading counts as measured time, so it goes back only as far as the markers require.
       for (long tail = 2; !ends.isEmpty(); tail *= 2) {
@@ -69,21 +52,6 @@ final class GroupProgress implements AutoCloseable {
     }
   }
 
-  /**
-   * The high watermarks. A read_committed consumer at this offset has also seen the end of all
-   * transactions.
-   */
-  private Map<TopicPartition, Long> ends(String topic, KafkaConsumer<byte[], byte[]> consumer) {
-    var partitions =
-        consumer.partitionsFor(topic).stream()
-            .map(info -> new TopicPartition(topic, info.partition()))
-            .toList();
-    consumer.assign(partitions);
-    try (var uncommitted = reader("read_uncommitted")) {
-      return uncommitted.endOffsets(partitions);
-    }
-  }
-
   private static List<ConsumerRecord<byte[], byte[]>> read(
       KafkaConsumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
     var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
@@ -93,45 +61,9 @@ final class GroupProgress implements AutoCloseable {
     return records;
   }
 
-  private Map<TopicPartition, Long> committed(String group) {
-    try {
-      var committed = new HashMap<TopicPartition, Long>();
-      admin
-          .listConsumerGroupOffsets(group)
-          .partitionsToOffsetAndMetadata()
-          .get()
-          .forEach(
-              (partition, offset) ->
-                  committed.put(partition, offset == null ? 0 : offset.offset()));
-      return committed;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(interrupted);
-    } catch (ExecutionException failed) {
-      throw new IllegalStateException(failed.getCause());
-    }
-  }
-
   private static boolean hasReached(
       Map<TopicPartition, Long> committed, Map<TopicPartition, Long> wanted) {
     return wanted.entrySet().stream()
         .allMatch(e -> committed.getOrDefault(e.getKey(), 0L) >= e.getValue());
-  }
-
-  private KafkaConsumer<byte[], byte[]> reader(String isolation) {
-    return new KafkaConsumer<>(
-        Map.<String, Object>of(
-            "bootstrap.servers",
-            servers,
-            "isolation.level",
-            isolation,
-            "fetch.max.wait.ms",
-            10,
-            "auto.offset.reset",
-            "earliest",
-            "enable.auto.commit",
-            "false"),
-        new ByteArrayDeserializer(),
-        new ByteArrayDeserializer());
   }
 }

@@ -2,10 +2,10 @@ package io.hamstring.bench.throughput;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.LogLines;
 import io.hamstring.traffic.DomainNames;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Writes log lines of 100 clients in 10 subnets. Every 20th client queries generated names. */
 final class LogLineProducer implements AutoCloseable {
@@ -26,12 +25,8 @@ final class LogLineProducer implements AutoCloseable {
 
   private final KafkaProducer<byte[], byte[]> producer;
 
-  LogLineProducer(String servers) {
-    producer =
-        new KafkaProducer<>(
-            Map.<String, Object>of("bootstrap.servers", servers, "batch.size", 128 * 1024),
-            new ByteArraySerializer(),
-            new ByteArraySerializer());
+  LogLineProducer(BenchBroker kafka) {
+    producer = kafka.producer(5);
   }
 
   /** Generates lines that depend only on the seed. */

@@ -1,6 +1,7 @@
 package io.hamstring.bench.throughput;
 
 import com.google.common.io.MoreFiles;
+import com.google.common.math.Quantiles;
 import io.hamstring.bench.support.BenchBroker;
 import io.hamstring.bench.support.WorkerJvm;
 import io.hamstring.bench.throughput.ChainSettings.Tuning;
@@ -128,9 +129,8 @@ public final class ThroughputMain implements Callable<Integer> {
   private void measure(ChainSettings build, int run) throws Exception {
     var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
     try (var kafka = broker(folder);
-        var feed = new LogLineProducer(kafka.servers());
-        var groupProgress = new GroupProgress(kafka.servers())) {
-      var testBench = new TestBench(kafka, feed, groupProgress, folder, build);
+        var feed = new LogLineProducer(kafka)) {
+      var testBench = new TestBench(kafka, feed, new GroupProgress(kafka), folder, build);
       if (parts.contains(Part.STAGES)) {
         eachStageAlone(testBench, run);
       }
@@ -185,9 +185,8 @@ public final class ThroughputMain implements Callable<Integer> {
   private void wholeChains(List<ChainSettings> candidates) throws IOException {
     var folder = logs.resolve(String.valueOf(System.currentTimeMillis()));
     try (var kafka = broker(folder);
-        var feed = new LogLineProducer(kafka.servers());
-        var groupProgress = new GroupProgress(kafka.servers())) {
-      new WarmChains(kafka, feed, groupProgress, this::note)
+        var feed = new LogLineProducer(kafka)) {
+      new WarmChains(kafka, feed, new GroupProgress(kafka), this::note)
           .measure(
               candidates,
               folder,
@@ -239,9 +238,7 @@ public final class ThroughputMain implements Callable<Integer> {
   private void latency(TestBench testBench, int run) throws Exception {
     var generated = LogLineProducer.generate(rate * seconds, run);
     try (var stageChain = chain(testBench, batchTimeout);
-        var alerts =
-            AlertReader.of(
-                testBench.kafka.servers(), stageChain.lastTopic(), StageChain.PARTITIONS)) {
+        var alerts = AlertReader.of(testBench.kafka, stageChain.lastTopic())) {
       long measured = System.currentTimeMillis() + seconds * 500L;
       testBench.feed.write(stageChain.firstTopic(), StageChain.PARTITIONS, generated, rate);
       long ended = System.currentTimeMillis() - LAST_BATCHES.toMillis();
@@ -317,7 +314,6 @@ public final class ThroughputMain implements Callable<Integer> {
   }
 
   private static double median(List<Double> values) {
-    var sorted = values.stream().sorted().toList();
-    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    return Quantiles.median().compute(values);
   }
 }
