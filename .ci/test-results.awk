@@ -1,4 +1,5 @@
 # Prints a line for each test in Surefire's XML reports: its result, a colon, and its name.
+# The end of a failure's message follows on an indented line.
 
 function attribute(name) {
   if (!match($0, " " name "=\"[^\"]*\"")) return ""
@@ -7,7 +8,8 @@ function attribute(name) {
 
 function finish() {
   if (test != "") print result ": " test
-  test = ""
+  if (message != "") print "    " substr(message, length(message) > 800 ? length(message) - 799 : 1)
+  test = message = ""
 }
 
 # If an assumption fails before the first test of a class, Surefire counts no skip and writes a report without tests.
@@ -15,7 +17,7 @@ function finish() {
 /^ *<testcase / { tests_of[suite]++ }
 
 /^ *<testcase / { finish(); test = attribute("classname") "." attribute("name"); result = "passed" }
-/^ *<(failure|error)[ >\/]/ { result = "failed" }
+/^ *<(failure|error)[ >\/]/ { result = "failed"; message = attribute("message"); gsub(/&#10;&#9;at [^&]*/, "", message); gsub(/&#10;/, " | ", message) }
 /^ *<skipped[ >\/]/ { result = /only root can/ ? "skipped without root" : "skipped" }
 
 END {

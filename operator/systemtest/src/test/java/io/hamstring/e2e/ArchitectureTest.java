@@ -36,6 +36,7 @@ class ArchitectureTest {
           .allow("traffic")
           .allow("dns", "contract", "stage", "support")
           .allow("clickhouse", "contract", "stage", "support")
+          .allow("time", "contract", "stage", "support")
           .allow("jdbc", "contract", "stage", "support")
           .allow("formats", "contract", "stage", "support")
           .allow("worker", "contract", "formats", "kafka", "recovery", "stage", "support")
@@ -53,9 +54,21 @@ class ArchitectureTest {
               "recovery",
               "stage",
               "support",
+              "time",
               "traffic",
               "worker")
-          .allow("e2e", "api", "broker", "cli", "contract", "dns", "operator", "stage", "traffic")
+          .allow(
+              "e2e",
+              "api",
+              "broker",
+              "cli",
+              "contract",
+              "dns",
+              "operator",
+              "stage",
+              "support",
+              "time",
+              "traffic")
           .rule();
 
   /** Kafka's server classes are only available in the broker's process. */
@@ -81,6 +94,7 @@ class ArchitectureTest {
         .haveAtLeast(15, "io.hamstring.worker..")
         .haveAtLeast(40, "io.hamstring.dns..")
         .haveAtLeast(5, "io.hamstring.clickhouse..")
+        .haveAtLeast(5, "io.hamstring.time..")
         .haveAtLeast(10, "io.hamstring.jdbc..")
         .haveAtLeast(10, "io.hamstring.operator..")
         .haveAtLeast(30, "io.hamstring.cli..");

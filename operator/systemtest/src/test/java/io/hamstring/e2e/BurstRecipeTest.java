@@ -20,14 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the manual's recipe for more than N events in a period on shuffled payments, and compares
- * its flags with a model that sees all payments at once.
+ * Runs the manual's recipe for more than N events in a period on sorted payments, and compares its
+ * flags with a model that sees all payments at once.
  */
 class BurstRecipeTest {
 
   private static final int LIMIT = 5;
   private static final Duration WINDOW = Duration.ofMinutes(10);
-  private static final Duration LATENESS = Duration.ofHours(1);
   private static final Instant START = Instant.parse("2026-03-01T00:00:00Z");
   private static final int PAYMENTS = 900;
   private static final int MINUTES = 360;
@@ -38,36 +37,31 @@ class BurstRecipeTest {
 
   @BeforeAll
   static void compileRecipe(@TempDir Path folder) throws Exception {
-    var page = Files.readString(Pages.MANUAL.resolve("state.md"));
-    var section = page.substring(page.indexOf("### More than N events in a period"));
+    var page = Files.readString(Pages.MANUAL.resolve("state-recipes.md"));
+    var section = page.substring(page.indexOf("## More than N events in a period"));
     recipe = (StatefulRecordProcessor) ExampleStages.compileFirst(section, "FlagBursts", folder);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void everyOrderWithinTheLatenessFlagsTheSamePaymentsOnce(long seed) throws Exception {
+  void eachPaymentBeyondTheLimitIsFlaggedOnce(long seed) throws Exception {
     var random = new Random(seed);
     var payments = payments(random);
     var expected = model(payments);
     assertThat(expected).hasSizeBetween(PAYMENTS / 10, PAYMENTS * 9 / 10);
 
-    for (var lateness : List.of(Duration.ZERO, WINDOW, LATENESS)) {
-      assertThat(flags(shuffled(payments, lateness, random), random))
-          .as("flags with a lateness of up to %s", lateness)
-          .containsExactlyInAnyOrderElementsOf(expected);
-    }
+    assertThat(flags(payments, random)).containsExactlyElementsOf(expected);
   }
 
   @Test
-  void laterRecordsCanLoseFlagsButNeverCauseFalseOnes() throws Exception {
+  void rejectedLateRecordsCanLoseFlagsButNeverCauseFalseOnes() throws Exception {
     var random = new Random(6);
     var payments = payments(random);
     var expected = model(payments);
 
-    var flags = flags(shuffled(payments, LATENESS.multipliedBy(4), random), random);
+    var flags = flags(payments.stream().filter(_ -> random.nextInt(10) > 0).toList(), random);
 
-    assertThat(flags).isNotEmpty().isSubsetOf(expected);
-    assertThat(expected).anyMatch(payment -> !flags.contains(payment));
+    assertThat(flags).isNotEmpty().isSubsetOf(expected).hasSizeLessThan(expected.size());
   }
 
   /** Timestamps are whole minutes, so that ties and payments on a window's edge are frequent. */
@@ -78,6 +72,7 @@ class BurstRecipeTest {
       var time = START.plus(Duration.ofMinutes(random.nextInt(MINUTES)));
       payments.add(new Payment(cards.get(random.nextInt(cards.size())), "payment " + number, time));
     }
+    payments.sort(Comparator.comparing(Payment::time));
     return payments;
   }
 
@@ -86,23 +81,11 @@ class BurstRecipeTest {
   }
 
   private static long countInWindow(List<Payment> payments, Payment last) {
-    return payments.stream()
+    return payments.subList(0, payments.indexOf(last) + 1).stream()
         .filter(payment -> payment.card().equals(last.card()))
         .map(payment -> Duration.between(payment.time(), last.time()))
-        .filter(age -> !age.isNegative() && age.compareTo(WINDOW) < 0)
+        .filter(age -> age.compareTo(WINDOW) < 0)
         .count();
-  }
-
-  /** Delays each payment by a random time of at most {@code lateness}. */
-  private static List<Payment> shuffled(List<Payment> payments, Duration lateness, Random random) {
-    record Arrival(Payment payment, Instant time) {}
-    var arrivals = new ArrayList<Arrival>();
-    for (var payment : payments) {
-      var delay = Duration.ofMinutes(random.nextLong(lateness.toMinutes() + 1));
-      arrivals.add(new Arrival(payment, payment.time().plus(delay)));
-    }
-    arrivals.sort(Comparator.comparing(Arrival::time));
-    return arrivals.stream().map(Arrival::payment).toList();
   }
 
   /** Removes expired entries as early as a worker can, and restarts the stage at random. */
@@ -122,7 +105,9 @@ class BurstRecipeTest {
         stage.restart();
       }
     }
-    assertThat(stage.store().size()).as("entries that have not expired").isLessThan(PAYMENTS / 2);
+    stage.advanceClock(WINDOW.plusMillis(1));
+    stage.removeExpired();
+    assertThat(stage.store().size()).as("entries that have not expired").isZero();
     return flags;
   }
 }

@@ -159,7 +159,10 @@ class DocumentationTest {
     for (var source : files(".java")) {
       findAll(TYPE_NAME, Files.readString(source)).forEach(name -> names.add(name.group()));
     }
-    for (var page : List.of(MANUAL.resolve("architecture.md"), ROOT.resolve("CONTRIBUTING.md"))) {
+    for (var path :
+        List.of(
+            "operator/docs/architecture.md", "worker-image/kafka/README.md", "CONTRIBUTING.md")) {
+      var page = ROOT.resolve(path);
       findAll(Pattern.compile("`(" + TYPE_NAME + ")"), withoutBlocks(page)).stream()
           .map(name -> name.group(1))
           .filter(name -> !names.contains(name))

@@ -10,19 +10,26 @@ import io.hamstring.operator.spec.SpecResolver;
 import io.hamstring.stage.InputRecord;
 import io.hamstring.stage.RecordHeader;
 import io.hamstring.stage.RecordProcessor;
+import io.hamstring.stage.StageContext;
 import io.hamstring.stage.StageTestDriver;
 import io.hamstring.stage.StatefulRecordProcessor;
+import io.hamstring.time.TimeStageProvider;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compiles stages as the manual prints them, and checks what it says about their results. */
 class DocumentedStagesTest {
@@ -34,7 +41,7 @@ class DocumentedStagesTest {
 
   @Test
   void duplicatesAreDroppedAcrossARestartUntilTheirIdExpires() throws Exception {
-    var page = Files.readString(Path.of("../../operator/docs/state.md"));
+    var page = Files.readString(Path.of("../../operator/docs/state-recipes.md"));
     var section = page.substring(page.indexOf("## Deduplication"));
     var stage = StageTestDriver.withState(stateful(section, "Deduplicate"));
     var noon = Instant.parse("2026-03-01T12:00:00Z");
@@ -53,7 +60,7 @@ class DocumentedStagesTest {
 
   @Test
   void aTombstoneIsNeitherADuplicateNorTheFirstOccurrence() throws Exception {
-    var page = Files.readString(Path.of("../../operator/docs/state.md"));
+    var page = Files.readString(Path.of("../../operator/docs/state-recipes.md"));
     var section = page.substring(page.indexOf("## Deduplication"));
     var stage = StageTestDriver.withState(stateful(section, "Deduplicate"));
 
@@ -66,11 +73,12 @@ class DocumentedStagesTest {
 
   @Test
   void theJoinStoresAndEmitsOnlyJsonObjects() throws Exception {
-    var page = Files.readString(Path.of("../../operator/docs/state.md"));
+    var page = Files.readString(Path.of("../../operator/docs/state-recipes.md"));
     var stage =
         StageTestDriver.withState(
-            stateful(page.substring(page.indexOf("### Lookup joins")), "AddCustomer"));
-    var merge = merge(page);
+            stateful(page.substring(page.indexOf("## Lookup joins")), "AddCustomer"));
+    var merge =
+        firstStage(Files.readString(Pages.MANUAL.resolve("state.md")), "### Merge two topics");
     var customers = merge.input("customers");
     var orders = merge.input("orders");
     pass(customers, customers.record("ada", json("ada")), stage);
@@ -88,9 +96,10 @@ class DocumentedStagesTest {
 
     assertThat(result.outputs()).isEmpty();
     assertThat(result.rejectedRecords()).hasSameSizeAs(invalid);
-    assertThat(pass(orders, orders.record("ada", json(1)), stage)).containsExactly(full(1, "ada"));
+    assertThat(pass(orders, orders.record(null, order(1, "ada")), stage))
+        .containsExactly(full(1, "ada"));
     assertThat(pass(customers, customers.record("ada", null), stage)).isEmpty();
-    assertThat(pass(orders, orders.record("ada", json(2)), stage)).as("deleted").isEmpty();
+    assertThat(pass(orders, orders.record(null, order(2, "ada")), stage)).as("deleted").isEmpty();
   }
 
   @Test
@@ -109,27 +118,28 @@ class DocumentedStagesTest {
 
   @Test
   void ordersWaitForTheirCustomerAcrossARestartAndAReplay() throws Exception {
-    var page = Files.readString(Path.of("../../operator/docs/state.md"));
-    var merge = merge(page);
+    var page = Files.readString(Path.of("../../operator/docs/state-recipes.md"));
+    var merge =
+        firstStage(Files.readString(Pages.MANUAL.resolve("state.md")), "### Merge two topics");
     var orders = merge.input("orders");
     var customers = merge.input("customers");
     var replay = merge.input("invalid-inputs");
     var stage =
         StageTestDriver.withState(
-            stateful(page.substring(page.indexOf("### Lookup joins")), "AddCustomer"));
+            stateful(page.substring(page.indexOf("## Lookup joins")), "AddCustomer"));
 
     for (int order = 1; order <= 11; order++) {
-      assertThat(pass(orders, orders.record("ada", json(order)), stage)).isEmpty();
+      assertThat(pass(orders, orders.record(null, order(order, "ada")), stage)).isEmpty();
     }
     assertThat(pass(orders, orders.record("ada", null), stage)).isEmpty();
-    assertThat(pass(orders, orders.record("ada/2", json(12)), stage)).isEmpty();
+    assertThat(pass(orders, orders.record(null, order(12, "ada/2")), stage)).isEmpty();
     stage.restart();
 
     assertThat(pass(replay, replay.replayedRecord("customers", "ada", json("old")), stage))
         .containsExactlyElementsOf(
             IntStream.rangeClosed(1, 11).mapToObj(order -> full(order, "old")).toList());
     assertThat(pass(customers, customers.record("ada", json("new")), stage)).isEmpty();
-    assertThat(pass(replay, replay.replayedRecord("orders", "ada", json(13)), stage))
+    assertThat(pass(replay, replay.replayedRecord("orders", null, order(13, "ada")), stage))
         .containsExactly(full(13, "new"));
     assertThat(stage.store().size()).as("ada, and the order of another customer").isEqualTo(2);
   }
@@ -178,33 +188,38 @@ class DocumentedStagesTest {
   }
 
   @Test
-  void thePipelineThatMergesIsValid() throws Exception {
-    var page = Files.readString(Path.of("../../operator/docs/state.md"));
-    var head =
-        """
-        metadata: {name: shop, namespace: shop}
-        spec:
-          kafka: {bootstrapServers: "kafka:9092"}
-        """;
-    var stages = page.split("```yaml\n(?=stages:)", 2)[1].split("```", 2)[0];
+  void theBurstPipelineTakesKeyAndTimeFromThePayment() throws Exception {
+    var page = Files.readString(Path.of("../../operator/docs/state-recipes.md"));
+    var byCard = firstStage(page, "## More than N events").input("payments");
+    var payment = "{\"card\": \"41\", \"at\": \"1970-01-01T00:00:07Z\"}";
 
-    var resolved =
-        SpecResolver.resolve(
-            new KubernetesSerialization()
-                .unmarshal(head + stages.indent(2), HamstringPipeline.class));
+    var sent = byCard.process(payment).outputs().getFirst();
 
-    assertThat(resolved.problems()).isEmpty();
-    assertThat(resolved.pipeline().orElseThrow().stages()).hasSize(2);
+    assertThat(sent.key()).asString(StandardCharsets.UTF_8).isEqualTo("41");
+    assertThat(sent.timestamp()).isEqualTo(7_000);
   }
 
-  @Test
-  void theMergeRejectsARecordWhoseKeyOrFirstTopicIsUnknown() throws Exception {
-    var merge = merge(Files.readString(Path.of("../../operator/docs/state.md")));
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void theLastOutputOfEachKeyIsItsNewestValueInAnyOrder(long seed) throws Exception {
+    var page = Files.readString(Path.of("../../operator/docs/state-recipes.md"));
+    var stage =
+        StageTestDriver.withState(
+            stateful(page.substring(page.indexOf("## Latest value per key")), "Latest"));
+    var seconds = new ArrayList<>(IntStream.range(0, 90).boxed().toList());
+    Collections.shuffle(seconds, new Random(seed));
+    var latest = new HashMap<String, String>();
 
-    var result =
-        merge.process(List.of(merge.record(null, "1"), merge.replayedRecord(null, "ada", "2")));
+    for (int second : seconds) {
+      var value = second % 4 == 0 ? null : "value " + second;
+      var record = stage.record("key " + second % 3, value, Instant.ofEpochSecond(second));
+      for (var output : stage.process(List.of(record)).outputs()) {
+        latest.compute(new String(output.key(), StandardCharsets.UTF_8), (_, _) -> output.text());
+      }
+      stage.restart();
+    }
 
-    assertThat(result.rejectedRecords()).hasSize(2);
+    assertThat(latest).isEqualTo(Map.of("key 0", "value 87", "key 2", "value 89"));
   }
 
   @Test
@@ -225,9 +240,25 @@ class DocumentedStagesTest {
         .withMessageContaining("config.maxBytes");
   }
 
-  private StageTestDriver<Void> merge(String page) throws Exception {
-    var section = page.substring(page.indexOf("### Merge two topics"));
-    return StageTestDriver.of((RecordProcessor) compileFirstExample(section, "Merge"));
+  /** The built-in stage at the start of a section's pipeline, which must be valid. */
+  private static StageTestDriver<?> firstStage(String page, String heading) {
+    var head =
+        """
+        metadata: {name: shop, namespace: shop}
+        spec:
+          kafka: {bootstrapServers: "kafka:9092"}
+        """;
+    var section = page.substring(page.indexOf(heading));
+    var stages = section.split("```yaml\n", 2)[1].split("```", 2)[0];
+    var resolved =
+        SpecResolver.resolve(
+            new KubernetesSerialization()
+                .unmarshal(head + stages.indent(2), HamstringPipeline.class));
+    assertThat(resolved.problems()).isEmpty();
+    var stage = resolved.pipeline().orElseThrow().stages().getFirst().settings().stage();
+    return StageTestDriver.inContext(
+        new TimeStageProvider().create(stage, null),
+        new StageContext(stage.name(), stage.outputTopics(_ -> true), stage.config()));
   }
 
   /** Passes a record through two stages, and returns the outputs of the second. */
@@ -242,7 +273,11 @@ class DocumentedStagesTest {
   }
 
   private static String full(int order, String customer) {
-    return "{\"order\": %s, \"customer\": %s}".formatted(json(order), json(customer));
+    return "{\"order\": %s, \"customer\": %s}".formatted(order(order, "ada"), json(customer));
+  }
+
+  private static String order(int id, String customer) {
+    return "{\"id\": %d, \"customerId\": \"%s\"}".formatted(id, customer);
   }
 
   private static String json(Object id) {

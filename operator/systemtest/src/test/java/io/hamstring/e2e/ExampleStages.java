@@ -19,13 +19,21 @@ import javax.tools.ToolProvider;
 final class ExampleStages {
 
   private static final String IMPORTS =
-      "import io.hamstring.stage.*; import java.nio.charset.*; import java.time.*; import java.util.*; import com.fasterxml.jackson.databind.*;\n";
+      "import io.hamstring.stage.*; import io.hamstring.stage.Timer; import java.nio.charset.*; import java.time.*; import java.util.*; import com.fasterxml.jackson.databind.*;\n";
 
   private ExampleStages() {}
 
   /** Compiles the first Java block of {@code markdown} in {@code folder}, and instantiates it. */
   static Object compileFirst(String markdown, String className, Path folder) throws Exception {
-    var example = markdown.split("```java\n", 2)[1].split("```", 2)[0];
+    return compile(firstBlock(markdown), className, folder);
+  }
+
+  static String firstBlock(String markdown) {
+    return markdown.split("```java\n", 2)[1].split("```", 2)[0];
+  }
+
+  /** Compiles a class that has no imports in {@code folder}, and instantiates it. */
+  static Object compile(String example, String className, Path folder) throws Exception {
     var source = folder.resolve(className + ".java");
     Files.writeString(source, IMPORTS + example);
     var libraries = new StringJoiner(File.pathSeparator);

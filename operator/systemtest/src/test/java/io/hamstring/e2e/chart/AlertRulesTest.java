@@ -160,6 +160,28 @@ class AlertRulesTest {
         Map.of("PartitionBlocked", "..####..........", "InputWithoutOutput", "..####.........."));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    BLOCKED + ", PartitionBlocked",
+    "StateDegraded/StateMemoryFull, StateDegraded",
+    "BlockedByTransaction/TransactionOpen, BlockedByTransaction",
+    "FallingBehind/ScaledToZeroExternally, FallingBehind"
+  })
+  void onlyTheCauseOfStalledEventTimeAlerts(String cause, String alert) throws Exception {
+    problem("a", cause, "##########......");
+    problem("a", "EventTimeStalled/TimeHeldByPartition", "..#########.....");
+
+    expect(Map.of(alert, "..########......"));
+  }
+
+  @Test
+  void stalledEventTimeAlertsUnlessItsOwnStageHasACause() throws Exception {
+    problem("b", BLOCKED, "######..........");
+    problem("a", "EventTimeStalled/TimeHeldByStoppedStage", "######..........");
+
+    expect(Map.of("PartitionBlocked", "..####..........", "EventTimeStalled", "..####.........."));
+  }
+
   /** The problems of stage {@code a} while it waits for the {@code feed} stage. */
   private void waitForFeeder() {
     problem("a", SILENCE, ".##########.....");

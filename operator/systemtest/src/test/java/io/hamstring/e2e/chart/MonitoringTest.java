@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -45,6 +46,12 @@ class MonitoringTest {
 
   /** The pipeline has no lookup table; StateUsageStatusTest and LookupWorkerTest check these. */
   private static final String OF_TABLES = "_lookup_";
+
+  /** The pipeline has no sorted chain; EventTimeStatusTest and ReportMetersTest check these. */
+  private static final Predicate<String> OF_CHAINS =
+      Pattern.compile(
+              "_event_time_|_stage_late_records|_timers|_partition_(paced|buffered_records)")
+          .asPredicate();
 
   @TempDir static Path folder;
   private static ExportedMetrics exportedMetrics;
@@ -168,6 +175,7 @@ class MonitoringTest {
     }
 
     asked.removeAll(ONLY_WITH_PROBLEMS);
+    asked.removeIf(OF_CHAINS);
     assertThat(asked).hasSizeGreaterThan(25);
     assertThat(exportedMetrics.names()).containsAll(asked);
   }
@@ -185,6 +193,7 @@ class MonitoringTest {
     // A timer has no metric of its own name, but one with the suffix "_count".
     assertThat(documented)
         .filteredOn(name -> !ONLY_WITH_PROBLEMS.contains(name) && !name.contains(OF_TABLES))
+        .filteredOn(OF_CHAINS.negate())
         .allSatisfy(
             name -> assertThat(exportedMetrics.names()).containsAnyOf(name, name + "_count"));
     assertThat(exportedMetrics.names())
@@ -235,7 +244,7 @@ class MonitoringTest {
     for (var query : queries()) {
       if (query.expression().contains("hamstring_fencing")) {
         afterADeath.add(query);
-      } else {
+      } else if (!OF_CHAINS.test(query.expression())) {
         always.add(query.withoutComparison());
       }
     }

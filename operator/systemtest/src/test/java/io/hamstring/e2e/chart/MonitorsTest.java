@@ -20,13 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** The chart's monitors, rules and dashboards in a Prometheus that serves many teams. */
 class MonitorsTest {
 
-  private static final Path PAGE = Path.of("../../operator/docs/monitoring.md");
+  private static final Path MANUAL = Path.of("../../operator/docs");
 
   @TempDir private Path folder;
 
   @Test
   void theManualsCommandLabelsRulesAndMonitors() throws IOException {
-    assertLabelsRulesAndMonitors(blockWith("prometheusRule.enabled"));
+    var block = blockWith("quick-start.md", "prometheusRule.enabled");
+
+    assertLabelsRulesAndMonitors(block.substring(block.indexOf("helm upgrade")));
   }
 
   @Test
@@ -87,7 +89,7 @@ class MonitorsTest {
             jvm_memory_used_bytes{job="hamstring-operator",namespace="ops"} 1
             """);
     Pattern.compile("(?m)^\\| `(hamstring_(?!worker_)\\w+)")
-        .matcher(Files.readString(PAGE.resolveSibling("metrics.md")))
+        .matcher(Files.readString(MANUAL.resolve("metrics.md")))
         .results()
         .forEach(ofOperator -> exported.append(ofOperator.group(1)).append(" 1\n"));
     assertThat(exported).contains("hamstring_pipeline_condition");
@@ -108,7 +110,7 @@ class MonitorsTest {
             "kafka_consumer_coordinator_rebalance_latency_max");
     var exported = String.join(" 1\n", kept) + " 1\nkafka_consumer_io 1\nkafka_producer_io 1\n";
 
-    assertThat(stored(blockWith("metricRelabelings:"), exported))
+    assertThat(stored(blockWith("monitoring.md", "metricRelabelings:"), exported))
         .extracting(series -> series.get("__name__").asText())
         .containsExactlyInAnyOrderElementsOf(kept);
   }
@@ -142,9 +144,9 @@ class MonitorsTest {
     }
   }
 
-  private static String blockWith(String text) throws IOException {
+  private static String blockWith(String page, String text) throws IOException {
     return Pattern.compile("(?s)```\\w+\n(.*?)```")
-        .matcher(Files.readString(PAGE))
+        .matcher(Files.readString(MANUAL.resolve(page)))
         .results()
         .map(block -> block.group(1))
         .filter(block -> block.contains(text))

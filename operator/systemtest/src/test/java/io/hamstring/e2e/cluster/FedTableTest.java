@@ -46,14 +46,16 @@ class FedTableTest {
   @Test
   void noRecordMissesItsRowThroughKillsASuspensionAndARewind() {
     var pipeline = CLUSTER.start(manifest("fed"));
-    assertContinuesExactly(pipeline, "the start");
+    pipeline.assertContinuesExactly("the start");
 
-    kill(pipeline, "feed");
-    kill(pipeline, "work");
+    for (var stage : List.of("feed", "work")) {
+      pipeline.killWorker(stage);
+      pipeline.assertContinuesExactly("a kill of " + stage);
+    }
 
     suspendFeeder(pipeline);
     pipeline.replace("stages/0/suspend", "false");
-    assertContinuesExactly(pipeline, "a suspension of the feeder");
+    pipeline.assertContinuesExactly("a suspension of the feeder");
 
     rewindFeeder(pipeline);
 
@@ -64,8 +66,8 @@ class FedTableTest {
   @Test
   void theConditionNamesTheFeederAndItsRemedyReachesTheRunningWorker() {
     var pipeline = CLUSTER.start(manifest("opt-out").with("alerts: {outputSilence: 10s}"));
-    assertContinuesExactly(pipeline, "the start");
-    var reader = worker(pipeline, "work").name();
+    pipeline.assertContinuesExactly("the start");
+    var reader = pipeline.worker("work").name();
     suspendFeeder(pipeline);
     pipeline.awaitReason("StateDegraded", "LookupTableFeederBehind", 120);
     pipeline.awaitMessage("StateDegraded", "stage feed feeds the table", 10);
@@ -77,13 +79,7 @@ class FedTableTest {
     pipeline.traffic().await(OPT_OUT_SECONDS, counts -> assertThat(counts.dead()).isPositive());
     long seconds = Duration.ofNanos(System.nanoTime() - editedAt).toSeconds();
     TestCluster.report(pipeline.name(), "the reader continues " + seconds + " s after the edit");
-    assertThat(worker(pipeline, "work")).matches(pod -> pod.name().equals(reader));
-  }
-
-  private static void kill(TestPipeline pipeline, String stage) {
-    worker(pipeline, stage).signal("KILL");
-    within(120, () -> assertThat(worker(pipeline, stage)).matches(pod -> pod.isBackAfter(1)));
-    assertContinuesExactly(pipeline, "a kill of " + stage);
+    assertThat(pipeline.worker("work")).matches(pod -> pod.name().equals(reader));
   }
 
   /** Returns when the reader has held the records of five seconds. */
@@ -93,7 +89,7 @@ class FedTableTest {
         "--type=json",
         "--patch",
         "[" + Manifest.parse("op: add, path: /spec/stages/0/suspend, value: true") + "]");
-    within(90, () -> assertThat(workers(pipeline, "feed")).isEmpty());
+    within(90, () -> assertThat(pipeline.workers("feed")).isEmpty());
     var traffic = pipeline.traffic();
     traffic.awaitSent(50, 60);
     RecordChecks.assertOneOutputEach(traffic.counts());
@@ -106,25 +102,6 @@ class FedTableTest {
     var partition = pipeline.replay(0).partitions.get(0);
     assertThat(partition.offset).isZero();
     assertThat(partition.formerOffset).isPositive();
-    assertContinuesExactly(pipeline, "a rewind of the feeder from " + partition.formerOffset);
-  }
-
-  private static void assertContinuesExactly(TestPipeline pipeline, String occasion) {
-    var traffic = pipeline.traffic();
-    traffic.awaitResultsOfNext(30, 120);
-    RecordChecks.assertOneOutputEach(traffic.counts());
-    TestCluster.report(pipeline.name(), "after " + occasion + ": " + traffic.counts());
-  }
-
-  private static TestPod worker(TestPipeline pipeline, String stage) {
-    var pods = workers(pipeline, stage);
-    assertThat(pods).as("the workers of " + stage).hasSize(1);
-    return pods.get(0);
-  }
-
-  /** Includes terminating pods. */
-  private static List<TestPod> workers(TestPipeline pipeline, String stage) {
-    var prefix = pipeline.name() + "-" + stage + "-";
-    return pipeline.allPods().stream().filter(pod -> pod.name().startsWith(prefix)).toList();
+    pipeline.assertContinuesExactly("a rewind of the feeder from " + partition.formerOffset);
   }
 }

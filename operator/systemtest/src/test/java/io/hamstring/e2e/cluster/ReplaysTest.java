@@ -55,7 +55,7 @@ class ReplaysTest {
     var pipeline = start("beginning");
     awaitSomeResults(pipeline);
 
-    agreeTo(ManualCommand.find("replays.md", "--action fromBeginning", pipeline), pipeline);
+    agreeTo(ManualCommand.find("dead-letters.md", "--action fromBeginning", pipeline), pipeline);
 
     assertThat(assertRewound(pipeline)).isZero();
     assertRecreationRepeatsNothing(pipeline, saved(pipeline));
@@ -66,7 +66,7 @@ class ReplaysTest {
     var pipeline = start("time");
     pipeline.traffic().awaitSent(20, 60);
     var command =
-        ManualCommand.find("replays.md", "--action fromTime", pipeline)
+        ManualCommand.find("dead-letters.md", "--action fromTime", pipeline)
             .replace(
                 "2026-03-01T00:00:00Z", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
     awaitSomeResults(pipeline);
@@ -89,7 +89,7 @@ class ReplaysTest {
     var pipeline = start("offsets");
     awaitSomeResults(pipeline);
 
-    agreeTo(ManualCommand.find("replays.md", "--action fromOffsets", pipeline), pipeline);
+    agreeTo(ManualCommand.find("dead-letters.md", "--action fromOffsets", pipeline), pipeline);
 
     assertThat(assertRewound(pipeline)).isEqualTo(42);
   }
@@ -99,7 +99,7 @@ class ReplaysTest {
     var pipeline = CLUSTER.start(Manifest.withLogin("skip", 1).rejecting("\"r42\\."));
     pipeline.awaitReason("PoisonRecords", "PartitionBlocked", 60);
 
-    agreeTo(ManualCommand.find("unblock.md", "--action skip", pipeline), pipeline);
+    agreeTo(ManualCommand.find("dead-letters.md", "--action skip", pipeline), pipeline);
 
     var traffic = pipeline.traffic();
     traffic.await(120, counts -> assertThat(counts.secondWaitSeconds()).isLessThanOrEqualTo(2));
@@ -153,7 +153,8 @@ class ReplaysTest {
     awaitSomeResults(pipeline);
     requests.attend();
     killDuring(
-        ManualCommand.start(CLUSTER, ManualCommand.find("replays.md", "kubectl patch", pipeline)),
+        ManualCommand.start(
+            CLUSTER, ManualCommand.find("dead-letters.md", "kubectl patch", pipeline)),
         pipeline);
     assertThat(assertRewound(pipeline)).isZero();
     var withFirstRequest = saved(pipeline);

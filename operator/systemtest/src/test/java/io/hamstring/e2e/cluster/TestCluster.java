@@ -34,6 +34,8 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
           LatestRowStage.class,
           RowCheckStage.class,
           SequenceStage.class,
+          TimeOrderStage.class,
+          DelayStage.class,
           TroubledStage.class,
           UpgradeCheckStage.class);
 
@@ -72,14 +74,20 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
     System.out.println(LocalTime.now().withNano(0) + " " + subject + ": " + text);
   }
 
-  @Override
-  public void beforeAll(ExtensionContext context) throws IOException {
+  /** Creates an empty folder for the files of a class. Skips the class without the images. */
+  static Path newFolder(Class<?> test) throws IOException {
     assumeTrue(
         Files.exists(Kubernetes.ROOT.resolve("samples/e2e/target/hamstring-e2e-image.tar")),
         "the images are not built; run ./mvnw -Pimage -DskipTests package");
-    var name = context.getRequiredTestClass().getSimpleName();
-    folder = Path.of("target/cluster", name).toAbsolutePath();
+    var folder = Path.of("target/cluster", test.getSimpleName()).toAbsolutePath();
     FileUtils.deleteDirectory(folder.toFile());
+    return Files.createDirectories(folder);
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) throws IOException {
+    var name = context.getRequiredTestClass().getSimpleName();
+    folder = newFolder(context.getRequiredTestClass());
     Files.createDirectories(folder.resolve("stages"));
     for (var stage : STAGES) {
       StageJar.write(stage, folder.resolve("stages/" + stage.getSimpleName() + ".jar"));

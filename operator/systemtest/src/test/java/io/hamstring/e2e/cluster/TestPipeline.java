@@ -176,6 +176,35 @@ record TestPipeline(Kubernetes kubernetes, Manifest first, Traffic traffic) {
         .toList();
   }
 
+  /** The pods of a stage, including those that are terminating. */
+  List<TestPod> workers(String stage) {
+    var prefix = name() + "-" + stage + "-";
+    return allPods().stream().filter(pod -> pod.name().startsWith(prefix)).toList();
+  }
+
+  /** The only pod of a stage. */
+  TestPod worker(String stage) {
+    var pods = workers(stage);
+    assertThat(pods).as("the workers of " + stage).hasSize(1);
+    return pods.getFirst();
+  }
+
+  /** Kills the only worker of a stage, and waits until it is ready again. */
+  void killWorker(String stage) {
+    var killed = worker(stage);
+    killed.signal("KILL");
+    within(
+        120,
+        () -> assertThat(worker(stage)).matches(pod -> pod.isBackAfter(killed.restarts() + 1)));
+  }
+
+  /** Waits for the results of further records, and checks that each record has one output. */
+  void assertContinuesExactly(String occasion) {
+    traffic.awaitResultsOfNext(30, 120);
+    RecordChecks.assertOneOutputEach(traffic.counts());
+    TestCluster.report(name(), "after " + occasion + ": " + traffic.counts());
+  }
+
   List<String> podNames() {
     return pods().stream().map(TestPod::name).toList();
   }
