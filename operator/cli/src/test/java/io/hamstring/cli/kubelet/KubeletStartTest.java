@@ -2,6 +2,7 @@ package io.hamstring.cli.kubelet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -38,7 +39,10 @@ class KubeletStartTest {
             .build();
     try (var client = new KubernetesClientBuilder().withConfig(config).build();
         var _ = LocalKubelet.start(client, KubeletSettings.of(folder, List.of("true")))) {
-      assertThat(watched).contains("/apis/apps/v1/deployments", "/api/v1/pods");
+      // An informer has started as soon as it has sent the request for its watch.
+      await()
+          .untilAsserted(
+              () -> assertThat(watched).contains("/apis/apps/v1/deployments", "/api/v1/pods"));
     } finally {
       server.stop(0);
     }
