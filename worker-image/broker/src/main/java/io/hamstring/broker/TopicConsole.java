@@ -45,7 +45,14 @@ record TopicConsole(String bootstrapServers, String topic, Format format) {
   /** Sends each line that is not blank as a record, and returns their number. */
   long send(InputStream input, Consumer<String> notes) throws IOException {
     var settings =
-        Map.<String, Object>of("bootstrap.servers", bootstrapServers, "buffer.memory", "4194304");
+        Map.<String, Object>of(
+            "bootstrap.servers",
+            bootstrapServers,
+            "buffer.memory",
+            "4194304",
+            // A new partition may refuse the first batch, and the second must not overtake it.
+            "max.in.flight.requests.per.connection",
+            "1");
     var failure = new AtomicReference<Exception>();
     long sent = 0;
     try (var consumer = consumer();

@@ -17,11 +17,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,8 +107,7 @@ class RefusedRequestsTest {
       throws IOException {
     BrokerRelay.Interceptor interceptor =
         (request, broker) -> {
-          var body = ByteBuffer.wrap(request);
-          var header = RequestHeader.parse(body);
+          var header = RequestHeader.parse(ByteBuffer.wrap(request));
           if (refusals.get() == 0) {
             firstRefusalAt = System.nanoTime();
           }
@@ -119,20 +115,9 @@ class RefusedRequestsTest {
             return broker.send(request);
           }
           refusals.incrementAndGet();
-          return errorResponse(header, body, error);
+          return BrokerRelay.refusing(error).send(request);
         };
     return new BrokerRelay(kafka.broker().bootstrapServers(), null, interceptor, threads);
-  }
-
-  private static byte[] errorResponse(RequestHeader request, ByteBuffer body, Errors error) {
-    short version = request.apiVersion();
-    var response =
-        AbstractRequest.parseRequest(request.apiKey(), version, new ByteBufferAccessor(body))
-            .request
-            .getErrorResponse(error.exception());
-    var header = request.toResponseHeader();
-    return RequestUtils.serialize(header.data(), header.headerVersion(), response.data(), version)
-        .array();
   }
 
   private ExactlyOnceProcessor copy(

@@ -24,6 +24,11 @@ import java.util.stream.Collectors;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
 
 /**
  * A proxy between clients and local brokers that lets a test delay, drop or modify messages. It
@@ -69,6 +74,22 @@ public final class BrokerRelay implements AutoCloseable {
     return (request, broker) -> {
       Thread.sleep(roundTrip.toMillis());
       return broker.send(request);
+    };
+  }
+
+  /** A broker that responds to every request with this error. */
+  public static Broker refusing(Errors error) {
+    return request -> {
+      var body = ByteBuffer.wrap(request);
+      var header = RequestHeader.parse(body);
+      short version = header.apiVersion();
+      var response =
+          AbstractRequest.parseRequest(header.apiKey(), version, new ByteBufferAccessor(body))
+              .request
+              .getErrorResponse(error.exception());
+      var reply = header.toResponseHeader();
+      return RequestUtils.serialize(reply.data(), reply.headerVersion(), response.data(), version)
+          .array();
     };
   }
 

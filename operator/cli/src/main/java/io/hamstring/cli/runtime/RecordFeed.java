@@ -23,6 +23,9 @@ public final class RecordFeed implements AutoCloseable {
   private static final long RATE_CHECK_MILLIS = 5;
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
+  /** As much as the five concurrent batches of a default producer. */
+  private static final int BATCH_BYTES = 5 * 16_384;
+
   private final Stream<ProducerRecord<byte[], byte[]>> records;
   private final FeedRate feedRate;
   private final List<String> firstTopics;
@@ -80,6 +83,12 @@ public final class RecordFeed implements AutoCloseable {
                     "all",
                     "enable.idempotence",
                     "true",
+                    // A new partition may refuse the first batch. If the second overtakes it,
+                    // Kafka refuses the first for good (KAFKA-15591).
+                    "max.in.flight.requests.per.connection",
+                    "1",
+                    "batch.size",
+                    Integer.toString(BATCH_BYTES),
                     "linger.ms",
                     "5",
                     // The files were checked against the pipeline's own limit.
