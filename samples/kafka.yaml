@@ -40,7 +40,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: kafka
-          image: hamstring-broker:0.8.0
+          image: hamstring-broker:0.9.0
           # The advertised address, the data directory, and the broker settings that add port 9095.
           args:
             - kafka-bootstrap.$(NAMESPACE).svc:9092

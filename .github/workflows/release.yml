@@ -1,4 +1,4 @@
-# Publishes the release of a tag such as v0.8.0. The repository needs two variables: REGISTRY, where images and chart go, such as
+# Publishes the release of a tag such as v0.9.0. The repository needs two variables: REGISTRY, where images and chart go, such as
 # registry.example/team, and MAVEN_REPOSITORY, the URL for the Java libraries. If the registry does not accept the job's own
 # token, set the variable REGISTRY_USERNAME and the secret REGISTRY_PASSWORD. The variable BASE_IMAGE can name another base image with Java.
 # For the libraries, the secrets MAVEN_USERNAME and MAVEN_PASSWORD have the account; only GitHub Packages needs none. MAVEN_GPG_KEY and

@@ -2,8 +2,8 @@ apiVersion: v2
 name: hamstring-operator
 description: Runs HamstringPipelines, chains of Kafka consumers that process every record exactly once.
 type: application
-version: 0.8.0
-appVersion: 0.8.0
+version: 0.9.0
+appVersion: 0.9.0
 kubeVersion: ">=1.28.0-0"
 keywords: [kafka, operator, exactly-once, dns, security]
 maintainers:

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-kafka</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
     <!-- A logging backend, so that recovery log messages are visible. -->
     <dependency>

@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.hamstring</groupId>
       <artifactId>hamstring-stage-api</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
