@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -43,7 +44,13 @@ public record PipelineConditions(
   private static final String OWNED_BY_ANOTHER_PIPELINE =
       ProblemReason.USED_BY_ANOTHER_PIPELINE.id();
 
-  /** Until a rollout has ended, the pipeline is not ready, but that is no problem. */
+  /** The reasons of {@code Progressing} for a spec that the operator does not apply. */
+  private static final Set<String> REFUSALS =
+      Set.of(
+          SummaryNames.SPEC_INVALID,
+          SymptomType.IDENTITY_CONFLICT.id(),
+          SymptomType.NOT_AUTHORIZED.id());
+
   private static final int MAX_NAMED_STAGES = 10;
 
   public static PipelineConditions notObserved() {
@@ -128,6 +135,21 @@ public record PipelineConditions(
     }
     return new PipelineConditions(
         observed, reported, isRolledOut ? look.generation() : rolledOutGeneration, missingSince);
+  }
+
+  /** Returns these conditions, but with those of {@code earlier} that refuse the spec, if any. */
+  public PipelineConditions withRefusalOf(PipelineConditions earlier) {
+    var progressing = earlier.conditions.get(SummaryNames.PROGRESSING);
+    if (progressing == null || !REFUSALS.contains(progressing.observed().reason())) {
+      return this;
+    }
+    var kept = new LinkedHashMap<>(conditions);
+    kept.replaceAll(
+        (type, condition) ->
+            SummaryNames.TYPES.contains(type) || type.equals(progressing.observed().reason())
+                ? earlier.conditions.getOrDefault(type, condition)
+                : condition);
+    return new PipelineConditions(stages, kept, rolledOutGeneration, workersMissingSince);
   }
 
   private ReportedCondition report(String type, ObservedCondition condition, Instant now) {

@@ -1,5 +1,7 @@
 package io.hamstring.operator.condition;
 
+import java.util.Set;
+
 /**
  * The condition types that summarize a pipeline, such as {@code Ready}. This class also holds the
  * reasons of these conditions that other code reads.
@@ -11,6 +13,8 @@ public final class SummaryNames {
   public static final String PROGRESSING = "Progressing";
   public static final String STALLED = "Stalled";
   public static final String SPEC_VALID = "SpecValid";
+
+  static final Set<String> TYPES = Set.of(READY, HEALTHY, PROGRESSING, STALLED, SPEC_VALID);
 
   // The reasons of the {@code Progressing} condition. The other summary conditions use some of them
   // too.

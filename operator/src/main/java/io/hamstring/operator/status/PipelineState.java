@@ -78,6 +78,17 @@ public record PipelineState(
           && applyResult.isSuccess();
     }
 
+    /**
+     * Whether the latest spec is neither applied nor refused yet, as while its facts are read from
+     * Kafka.
+     */
+    boolean isUndecided(Instant now) {
+      return specResolution.problems().isEmpty()
+          && reconcileBlocker.isNone()
+          && !applyResult.isSuccess()
+          && applyProblems(now).isEmpty();
+    }
+
     /** The failures of the last apply to report in the status. */
     List<String> applyProblems(Instant now) {
       var problems = new ArrayList<>(applyResult.rejected());

@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -199,6 +200,12 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
                 suspendedStages(pipeline)),
             telemetryConfig.timeScale(),
             now);
+    // A restarted operator judges a refused spec again. Its alert must not end meanwhile.
+    if (outcome.isUndecided(now)
+        && written.status() != null
+        && Objects.equals(written.status().observedGeneration, outcome.generation())) {
+      conditions = conditions.withRefusalOf(before);
+    }
     return new PipelineState(
         outcome, workers, plans, scalingPlan, conditions, written, rollouts, chains);
   }
