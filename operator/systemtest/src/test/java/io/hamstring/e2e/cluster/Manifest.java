@@ -49,6 +49,10 @@ record Manifest(ObjectNode resource) {
     return merged("/metadata", "namespace: " + namespace);
   }
 
+  Manifest annotated(String annotations) {
+    return merged("/metadata", "annotations: {" + annotations + "}");
+  }
+
   /** Sets fields of the spec. */
   Manifest with(String fields) {
     return merged("/spec", fields);

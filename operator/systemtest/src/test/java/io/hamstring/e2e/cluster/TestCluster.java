@@ -64,9 +64,8 @@ final class TestCluster implements BeforeAllCallback, AfterEachCallback, AfterAl
     this.values = "rbac: {secrets: {default: [password, rejected]}, standby: true}, " + values;
   }
 
-  /** A cluster that runs the last release with these further values. */
-  static TestCluster withLastRelease(String values) {
-    return new TestCluster(TestOperator::releasedChart, values);
+  static TestCluster withLastRelease() {
+    return new TestCluster(TestOperator::releasedChart, "");
   }
 
   /** Prints a step of a case. */
