@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -79,8 +80,8 @@ public record PipelineState(
     }
 
     /**
-     * Whether the latest spec is neither applied nor refused yet, as while its facts are read from
-     * Kafka.
+     * Whether the latest spec is neither applied nor refused yet, as in the first 15 seconds of a
+     * check that reads from Kafka.
      */
     boolean isUndecided(Instant now) {
       return specResolution.problems().isEmpty()
@@ -126,6 +127,18 @@ public record PipelineState(
             .filter(generation -> generation >= 0)
             .orElse(outcome.generation())
         : outcome.generation();
+  }
+
+  /** While the spec is undecided, keeps an earlier refusal of the same generation. */
+  PipelineState keepingRefusalOf(PipelineConditions earlier, Instant now) {
+    var stored = written.status();
+    if (!outcome.isUndecided(now)
+        || stored == null
+        || !Objects.equals(stored.observedGeneration, outcome.generation())) {
+      return this;
+    }
+    var kept = conditions.withRefusalOf(earlier);
+    return new PipelineState(outcome, workers, plans, scalingPlan, kept, written, rollouts, chains);
   }
 
   public PipelineState with(WrittenStatus newer) {

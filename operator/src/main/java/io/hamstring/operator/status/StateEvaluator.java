@@ -35,7 +35,6 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -76,19 +75,27 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
     // If no pipeline was running before, there were no stages to observe.
     var isFirstObservation = before == null || before.pipeline().isEmpty() && running != null;
     var names = workers.stream().map(StageWorkerStatus::stage).toList();
-    return observe(
-        outcome,
-        workers,
-        plans,
-        scaling,
+    var earlier =
         isFirstObservation
             ? PersistedState.conditionsIn(written.status(), names)
-            : before.conditions(),
-        written,
-        (before == null ? RecentRollouts.NONE : before.rollouts())
-            .afterReconcile(outcome.generation(), plans, now),
-        before == null ? ChainHistory.NONE : before.chains(),
-        now);
+            : before.conditions();
+    var next =
+        observe(
+            outcome,
+            workers,
+            plans,
+            scaling,
+            earlier,
+            written,
+            (before == null ? RecentRollouts.NONE : before.rollouts())
+                .afterReconcile(outcome.generation(), plans, now),
+            before == null ? ChainHistory.NONE : before.chains(),
+            now);
+    // A restarted operator judges a refused spec again, and the alert must not resolve meanwhile.
+    // A refusal of this operator ends with its cause, such as a missing Secret.
+    return before == null || before.outcome().isUndecided(now)
+        ? next.keepingRefusalOf(earlier, now)
+        : next;
   }
 
   /**
@@ -131,15 +138,16 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
       }
     }
     return observe(
-        before.outcome(),
-        workers,
-        plans,
-        scaling,
-        before.conditions(),
-        before.written(),
-        before.rollouts(),
-        before.chains(),
-        now);
+            before.outcome(),
+            workers,
+            plans,
+            scaling,
+            before.conditions(),
+            before.written(),
+            before.rollouts(),
+            before.chains(),
+            now)
+        .keepingRefusalOf(before.conditions(), now);
   }
 
   /** Whether the stage has zero replicas although its plan does not stop it. */
@@ -200,12 +208,6 @@ public record StateEvaluator(TelemetryStore telemetryStore, TelemetryConfig tele
                 suspendedStages(pipeline)),
             telemetryConfig.timeScale(),
             now);
-    // A restarted operator judges a refused spec again. Its alert must not end meanwhile.
-    if (outcome.isUndecided(now)
-        && written.status() != null
-        && Objects.equals(written.status().observedGeneration, outcome.generation())) {
-      conditions = conditions.withRefusalOf(before);
-    }
     return new PipelineState(
         outcome, workers, plans, scalingPlan, conditions, written, rollouts, chains);
   }

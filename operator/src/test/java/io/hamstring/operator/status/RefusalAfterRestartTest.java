@@ -58,6 +58,7 @@ class RefusalAfterRestartTest {
     var refused = refuseAndRestart(refusal);
 
     assertThat(problemsIn(undecided(60))).isEqualTo(problemsIn(refused));
+    state = evaluator.afterPoll(state, List.of(), Map.of(), ScalingPlan.NONE, T0.plusSeconds(61));
     assertThat(problemsIn(undecided(62))).isEqualTo(problemsIn(refused));
     assertThat(progressOf(undecided(62))).isEqualTo(progressOf(refused));
     var accepted = reconciled(NO_PROBLEMS, ReconcileBlocker.NONE, ApplyResult.SUCCESS, 63);
@@ -71,6 +72,16 @@ class RefusalAfterRestartTest {
     resource.getMetadata().setGeneration(2L);
 
     assertThat(progressOf(undecided(60))).isEqualTo("RolloutInProgress");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void withoutARestartARefusalEndsWithItsCause(Refusal refusal) {
+    refuseAndRestart(refusal);
+    reconciled(refusal.spec, refusal.blocker, ApplyResult.SUCCESS, 1);
+
+    assertThat(progressOf(undecided(60))).isEqualTo("RolloutInProgress");
+    assertThat(progressOf(undecided(62))).isEqualTo("RolloutInProgress");
   }
 
   @ParameterizedTest

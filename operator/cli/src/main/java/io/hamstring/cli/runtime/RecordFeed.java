@@ -23,7 +23,7 @@ public final class RecordFeed implements AutoCloseable {
   private static final long RATE_CHECK_MILLIS = 5;
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** As much as the five concurrent batches of a default producer. */
+  /** One batch holds as much as the five that a default producer has in flight. */
   private static final int BATCH_BYTES = 5 * 16_384;
 
   private final Stream<ProducerRecord<byte[], byte[]>> records;
@@ -84,7 +84,7 @@ public final class RecordFeed implements AutoCloseable {
                     "enable.idempotence",
                     "true",
                     // A new partition may refuse the first batch. If the second overtakes it,
-                    // Kafka refuses the first for good (KAFKA-15591).
+                    // Kafka refuses the first until it expires (KAFKA-15591).
                     "max.in.flight.requests.per.connection",
                     "1",
                     "batch.size",

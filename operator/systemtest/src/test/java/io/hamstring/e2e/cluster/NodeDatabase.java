@@ -1,10 +1,11 @@
 package io.hamstring.e2e.cluster;
 
 import io.hamstring.broker.PostgresServer;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** A PostgreSQL server on the node. Only the cluster's own network reaches it, without a login. */
-record NodeDatabase(Kubernetes kubernetes) implements AutoCloseable {
+record NodeDatabase(Kubernetes kubernetes, Path logs) implements AutoCloseable {
 
   static final String URL = "jdbc:postgresql://" + Kubernetes.NODE + "/postgres";
   static final String USER = "nobody";
@@ -12,8 +13,8 @@ record NodeDatabase(Kubernetes kubernetes) implements AutoCloseable {
   /** The cluster has its own {@code /run}, which ends with it. */
   private static final String DATA = "/run/database";
 
-  static NodeDatabase start(Kubernetes kubernetes) {
-    var database = new NodeDatabase(kubernetes);
+  static NodeDatabase start(Kubernetes kubernetes, Path logs) {
+    var database = new NodeDatabase(kubernetes, logs);
     kubernetes.run("install", "--directory", "--owner=" + USER, DATA);
     database.run("initdb", "--no-sync", "--auth=trust", "--encoding=UTF8", "--no-locale");
     kubernetes.runWith("host all all samenet trust\n", "tee", DATA + "/pg_hba.conf");
@@ -44,5 +45,6 @@ record NodeDatabase(Kubernetes kubernetes) implements AutoCloseable {
   @Override
   public void close() {
     run("pg_ctl", "stop", "--mode=immediate");
+    kubernetes.run("install", "--mode=644", DATA + "/log", logs.resolve("database.log").toString());
   }
 }

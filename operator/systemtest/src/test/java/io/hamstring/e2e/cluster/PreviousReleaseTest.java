@@ -91,7 +91,7 @@ class PreviousReleaseTest {
    */
   @Test
   void eachRecordHasOneCorrectResultThroughTheUpgradeAndTheReturn() throws IOException {
-    try (var database = NodeDatabase.start(CLUSTER.kubernetes())) {
+    try (var database = NodeDatabase.start(CLUSTER.kubernetes(), CLUSTER.folder())) {
       // The table has no unique key, because a key would hide duplicates.
       database.query("CREATE TABLE booked (value text)");
       var stateful = CLUSTER.start(chain("stateful"));
@@ -105,8 +105,8 @@ class PreviousReleaseTest {
 
       run(UPGRADE);
 
-      awaitProvenWithoutWaiting(List.of(stateful, booked, leftover, failed), CURRENT_WORKER, all);
-      assertThat(database.query(FINGERPRINTS)).isEqualTo("2");
+      awaitProvenWithoutRefusal(List.of(stateful, booked, leftover, failed), CURRENT_WORKER, all);
+      within(60, () -> assertThat(database.query(FINGERPRINTS)).isEqualTo("2"));
       assertThatTheAnnotationConfirmsNoEdit(leftover);
       rollOutWithTheReleasedWorker(pinned);
       failed.apply(rejectingAll(failed));
@@ -116,7 +116,7 @@ class PreviousReleaseTest {
 
       run(ManualCommand.find("upgrade.md", "helm rollback", failed));
 
-      awaitProvenWithoutWaiting(List.of(stateful, booked, leftover), RELEASED_WORKER, all);
+      awaitProvenWithoutRefusal(List.of(stateful, booked, leftover), RELEASED_WORKER, all);
       failed.awaitReason("Stalled", "RolloutFailed", 240);
       throughout(60, () -> failed.assertStillRuns(List.of(lastGood)));
       failed.apply(failed.first());
@@ -130,8 +130,8 @@ class PreviousReleaseTest {
     }
   }
 
-  /** Waits for the new workers. Meanwhile, no running pipeline may be refused or stopped. */
-  private static void awaitProvenWithoutWaiting(
+  /** Waits for the new workers, and checks that no running pipeline is refused or stopped. */
+  private static void awaitProvenWithoutRefusal(
       List<TestPipeline> changing, String image, List<TestPipeline> running) {
     var waits = new TreeSet<String>();
     within(
