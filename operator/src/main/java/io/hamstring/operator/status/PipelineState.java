@@ -131,10 +131,9 @@ public record PipelineState(
 
   /** While the spec is undecided, keeps an earlier refusal of the same generation. */
   PipelineState keepingRefusalOf(PipelineConditions earlier, Instant now) {
-    var stored = written.status();
     if (!outcome.isUndecided(now)
-        || stored == null
-        || !Objects.equals(stored.observedGeneration, outcome.generation())) {
+        || written.status() == null
+        || !Objects.equals(written.status().observedGeneration, outcome.generation())) {
       return this;
     }
     var kept = conditions.withRefusalOf(earlier);
