@@ -139,7 +139,8 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
                 valid,
                 snapshot,
                 before,
-                Suppliers.memoize(() -> supervisor.parts().runningStages().in(snapshot)),
+                Suppliers.memoize(
+                    () -> supervisor.parts().runningStages().in(snapshot, supervisor.running())),
                 supervisor,
                 resolver,
                 conflicts,

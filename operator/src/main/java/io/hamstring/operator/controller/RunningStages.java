@@ -1,6 +1,9 @@
 package io.hamstring.operator.controller;
 
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.hamstring.contract.settings.WorkerSettings;
 import io.hamstring.operator.continuity.RunningStage;
+import io.hamstring.operator.spec.Pipeline;
 import io.hamstring.operator.spec.PipelineStage;
 import io.hamstring.operator.stage.runtime.PipelineSnapshot;
 import io.hamstring.operator.telemetry.KnownStageState;
@@ -11,23 +14,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes the stages that a pipeline's Deployments run, for the check of an edit. */
 record RunningStages(PipelineKey pipeline, TelemetryStore telemetry) {
 
-  List<RunningStage> in(PipelineSnapshot snapshot) {
+  /**
+   * Reads each stage from its ConfigMap.
+   *
+   * @param applied supplies the settings of a stage whose ConfigMap was deleted or damaged
+   */
+  List<RunningStage> in(PipelineSnapshot snapshot, Optional<Pipeline> applied) {
     var stages = new ArrayList<RunningStage>();
     for (var deployment : snapshot.objects().deployments()) {
       int replicas = Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1);
       snapshot
           .objects()
           .settingsOf(deployment)
+          .or(() -> applied.flatMap(spec -> settingsIn(spec, deployment)))
           .map(PipelineStage::removed)
           .map(stage -> new RunningStage(stage, knownStateOf(stage.name(), snapshot), replicas))
           .ifPresent(stages::add);
     }
     return List.copyOf(stages);
+  }
+
+  private static Optional<WorkerSettings> settingsIn(Pipeline applied, Deployment deployment) {
+    return applied.stages().stream()
+        .filter(stage -> stage.objectName().equals(deployment.getMetadata().getName()))
+        .findAny()
+        .map(PipelineStage::settings);
   }
 
   /** The cluster that a stage leaves may be gone, so only what the operator has seen counts. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -126,5 +127,20 @@ class ApiFaultsTest {
     assertThat(api.dispatcher.writes().size() - before)
         .as("no hot loop: " + api.dispatcher.writes())
         .isLessThan(times + 20);
+  }
+
+  @Test
+  void aStageWhoseConfigMapIsMissingIsNotCheckedAsANewOne() {
+    api.dispatcher.refuse("/configmaps/" + name);
+    api.client.resource(api.configsOf(name + "-alerter").getFirst()).delete();
+    eventually(() -> assertThat(api.condition(name, "Stalled")).isEqualTo("True ApplyFailed"));
+
+    editReplicas(5);
+    eventually(() -> assertThat(api.pipeline(name).getStatus().observedGeneration).isEqualTo(2));
+
+    assertThat(api.full(name, "Stalled").message).contains("exceeded quota");
+    api.dispatcher.refuse("");
+    isAppliedAndSaid(5);
+    eventually(() -> assertThat(api.configsOf(name + "-alerter")).hasSize(1));
   }
 }
