@@ -3,6 +3,7 @@ package io.hamstring.operator.controller;
 import com.google.common.base.Suppliers;
 import io.hamstring.api.v1alpha1.HamstringPipeline;
 import io.hamstring.operator.condition.ReconcileBlocker;
+import io.hamstring.operator.continuity.SqlGroupChecks;
 import io.hamstring.operator.controller.PipelineSupervisor.Decisions;
 import io.hamstring.operator.controller.PipelineSupervisor.Reconciled;
 import io.hamstring.operator.resources.ResourceApplier;
@@ -133,14 +134,15 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
       PipelineSupervisor supervisor,
       PipelineSnapshot snapshot,
       Decisions before) {
+    var applied =
+        Suppliers.memoize(() -> supervisor.running().or(() -> restore(resource, supervisor)));
     var result =
         new Reconciliation(
                 resource,
                 valid,
                 snapshot,
                 before,
-                Suppliers.memoize(
-                    () -> supervisor.parts().runningStages().in(snapshot, supervisor.running())),
+                Suppliers.memoize(() -> supervisor.parts().runningStages().in(snapshot, applied)),
                 supervisor,
                 resolver,
                 conflicts,
@@ -151,6 +153,18 @@ public final class HamstringPipelineReconciler implements Reconciler<HamstringPi
     conflicts.onReconciled(
         resource, outcome.isApplied() ? Optional.of(outcome.runningPipeline()) : Optional.empty());
     return result;
+  }
+
+  /**
+   * The pipeline that an earlier operator process has applied. Its {@code sql} groups count as new,
+   * because only a ConfigMap can show that a group requires no check.
+   */
+  private Optional<Pipeline> restore(HamstringPipeline resource, PipelineSupervisor supervisor) {
+    var annotations = PipelineAnnotations.of(resource.getMetadata().getAnnotations());
+    return supervisor
+        .appliedSpec(resource)
+        .flatMap(spec -> resolver.restore(resource, spec))
+        .map(new SqlGroupChecks(List.of(), annotations)::addTo);
   }
 
   /** Records what the user should know although it is no problem of the spec. */

@@ -217,7 +217,8 @@ record Reconciliation(
 
   private DrainPlanner.Result withDraining(Pipeline pipeline) {
     var checked = new SqlGroupChecks(runningStages.get(), annotations()).addTo(pipeline);
-    return DrainPlanner.plan(checked, annotations(), snapshot.objects(), before.drain());
+    var running = runningStages.get().stream().map(RunningStage::stage).toList();
+    return DrainPlanner.plan(checked, running, annotations(), snapshot.objects(), before.drain());
   }
 
   private Target earlierAfter(ApplyResult failure) {

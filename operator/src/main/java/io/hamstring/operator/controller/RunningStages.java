@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Describes the stages that a pipeline's Deployments run, for the check of an edit. */
@@ -25,14 +26,14 @@ record RunningStages(PipelineKey pipeline, TelemetryStore telemetry) {
    *
    * @param applied supplies the settings of a stage whose ConfigMap was deleted or damaged
    */
-  List<RunningStage> in(PipelineSnapshot snapshot, Optional<Pipeline> applied) {
+  List<RunningStage> in(PipelineSnapshot snapshot, Supplier<Optional<Pipeline>> applied) {
     var stages = new ArrayList<RunningStage>();
     for (var deployment : snapshot.objects().deployments()) {
       int replicas = Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1);
       snapshot
           .objects()
           .settingsOf(deployment)
-          .or(() -> applied.flatMap(spec -> settingsIn(spec, deployment)))
+          .or(() -> applied.get().flatMap(spec -> settingsIn(spec, deployment)))
           .map(PipelineStage::removed)
           .map(stage -> new RunningStage(stage, knownStateOf(stage.name(), snapshot), replicas))
           .ifPresent(stages::add);

@@ -66,12 +66,17 @@ public final class DrainPlanner {
   /**
    * Adds removed stages and former topics to a pipeline.
    *
+   * @param running the stages that have a Deployment
    * @param before the drain of the running pipeline
    */
   public static Result plan(
-      Pipeline pipeline, PipelineAnnotations annotations, PipelineObjects objects, Drain before) {
+      Pipeline pipeline,
+      List<PipelineStage> running,
+      PipelineAnnotations annotations,
+      PipelineObjects objects,
+      Drain before) {
     var deployments = byName(objects.deployments().stream());
-    var removed = removedStages(pipeline, objects);
+    var removed = removedStages(pipeline, running);
     var former = new HashSet<FormerTopic>();
     var usedDrops = new HashMap<String, String>();
     var warnings = new ArrayList<String>();
@@ -113,12 +118,10 @@ public final class DrainPlanner {
   }
 
   /** The stages that have a Deployment although the spec no longer has them. */
-  private static List<PipelineStage> removedStages(Pipeline pipeline, PipelineObjects objects) {
+  private static List<PipelineStage> removedStages(Pipeline pipeline, List<PipelineStage> running) {
     var current = pipeline.stages().stream().map(PipelineStage::objectName).toList();
-    return objects.deployments().stream()
-        .filter(deployment -> !current.contains(deployment.getMetadata().getName()))
-        .flatMap(deployment -> objects.settingsOf(deployment).stream())
-        .map(PipelineStage::removed)
+    return running.stream()
+        .filter(stage -> !current.contains(stage.objectName()))
         .sorted(Comparator.comparing(PipelineStage::name))
         .toList();
   }
