@@ -60,9 +60,9 @@ enum Mutant {
               + "              BACK_OFF,\n",
           "ABORT_TRANSACTION, BACK_OFF, CLOSE_CONSUMER, CLOSE_PRODUCER,\n")),
   RESULTS_OF_A_REFUSED_COMMIT_ARE_LOST(
-      new Edit("commit/PendingBatches", "if (!isCurrent(batch)) {", "if (i >= 0) {")),
+      new Edit("commit/PendingBatches", "if (!isCurrent(batch)) {", "if (true) {")),
   A_BATCH_WITHOUT_OUTPUTS_IS_COMMITTED(
-      new Edit("commit/PendingBatches", "if (!batch.hasOutputs()) {", "if (i < 0) {")),
+      new Edit("commit/PendingBatches", "if (!batch.hasOutputs()) {", "if (false) {")),
   TWO_BATCHES_OF_A_PARTITION_RUN_AT_ONCE(
       new Edit("partition/PartitionCalls", "isClosed || lanes.hasDroppedCalls();", "isClosed;")),
   A_REPLAYED_BATCH_IS_WRITTEN_AGAIN(
